@@ -5,8 +5,8 @@ import './ui/browser/leaving.ts'
 import App from './ui/App.svelte'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
 import { language } from './i18n/language.svelte.ts'
-import type { LaterParts, ListProps } from './ui/components/lazy-parts.ts'
-import { keepWhereInstalled } from './ui/list/persistent-storage.ts'
+import type { LazyParts, ListProps } from './ui/components/lazy-parts.ts'
+import { requestPersistenceIfInstalled } from './ui/list/persistent-storage.ts'
 import type { Lists } from './state/list-api.ts'
 import { Page } from './state/page.svelte.ts'
 import { openBrowser } from './tab/browser.ts'
@@ -24,12 +24,12 @@ declare global {
 /** Delay before prefetching the other lazy chunks, so that they do not compete with loading the list. */
 const PREFETCH_AFTER_MS = 500
 
-keepWhereInstalled()
+requestPersistenceIfInstalled()
 openHereFromHomeScreen()
-const loading = [language.begin(), missingStylesheets()].filter((one) => one !== null)
+const loading = [language.init(), missingStylesheets()].filter((one) => one !== null)
 const browser = openBrowser()
 
-const parts: LaterParts = {
+const parts: LazyParts = {
   sheets: async () => (await import('./ui/list/ListSheets.svelte')).default,
   share: async () => (await import('./ui/list/ShareSheet.svelte')).default,
   bringIn: async () => (await import('./ui/import/ImportSheet.svelte')).default,

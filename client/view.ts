@@ -65,7 +65,7 @@ export interface View {
   readonly deletedBy: (item: ItemId) => Person | null
   /** The deleted items that can be restored, most recently deleted first. Computed on demand. */
   readonly deleted: () => readonly DeletedItem[]
-  readonly did: (item: ItemId) => readonly Did[]
+  readonly did: (item: ItemId) => readonly Contribution[]
   readonly history: (item: ItemId) => ItemHistory | null
   readonly elsewhere: Elsewhere
   /** Other people with a copy who have not been connected to this browser for days. */
@@ -76,7 +76,7 @@ export interface View {
   readonly goingOn: RecoveryView | null
   /** Oldest first. The page shows the last one, and sends `{ do: 'dismiss-toast' }` when it times out. */
   readonly toasts: readonly Toast[]
-  readonly returned: readonly Returned[]
+  readonly returned: readonly ReturnedText[]
   /** The last 50 changes by others, oldest first, with increasing numbers. The page announces each once. */
   readonly news: readonly ActivityEntry[]
   readonly can: {
@@ -95,13 +95,13 @@ export interface View {
  * reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`: the room has its maximum number
  * of tabs.
  */
-export type Alone = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full'
+export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full'
 
 export type ListView =
   /** No peer has answered yet, and nothing is stored here. */
   | { readonly at: 'looking' }
   /** No peer with this list has answered for a few seconds. */
-  | { readonly at: 'waiting'; readonly why: Alone }
+  | { readonly at: 'waiting'; readonly why: WaitReason }
   /** A learner that is catching up. `share` is from 0 to 1. `items` are what has arrived; they cannot be edited. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number; readonly name: string; readonly items: readonly Item[] }
   /** There is no leader, and nothing is stored here. Shows a read-only preview of a peer's copy, last changed at `asOf`. */
@@ -184,7 +184,7 @@ export type Notice =
   /** The server has a newer build. This page keeps working. */
   | { readonly is: 'newer' }
   /** On a practice list: what to do next with one's own tabs. */
-  | ({ readonly is: 'own-tabs' } & OwnTabsStep)
+  | ({ readonly is: 'own-tabs' } & PracticeGuideStep)
   /** Another tab of this browser has the list open. Shown once in each browser. */
   | { readonly is: 'twin' }
   /**
@@ -231,10 +231,10 @@ export type Action =
    * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo step. `isSplit`: the
    * user pressed Enter inside the text.
    */
-  | (Saw & { readonly do: 'paste'; readonly id: ItemId; readonly items: readonly NewItem[]; readonly isSplit?: true })
+  | (EditBase & { readonly do: 'paste'; readonly id: ItemId; readonly items: readonly NewItem[]; readonly isSplit?: true })
   /** Merges item `id`, whose text is `below`, into item `to`, whose text becomes `text`. Item `id` is deleted. One undo step. */
-  | (Saw & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
-  | (Saw & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
+  | (EditBase & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
+  | (EditBase & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
   /** The user's caret, to be shown in other tabs. Null once they stop typing. */
   | { readonly do: 'caret'; readonly at: Caret | null }
   | { readonly do: 'check'; readonly id: ItemId; readonly done: boolean }
@@ -263,7 +263,7 @@ export type Action =
   | { readonly do: 'send-again'; readonly toast: ToastId }
   | { readonly do: 'dismiss-toast'; readonly toast: ToastId }
   | { readonly do: 'dismiss-notice'; readonly notice: Notice['is'] }
-  | GoingOnAction
+  | RecoveryAction
   /** Ends the faults that a cluster panel injects into this tab. */
   | { readonly do: 'end-lab' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */
@@ -283,7 +283,7 @@ export type Action =
 export interface ClusterView {
   readonly tabs: readonly Tab[]
   /** The badge that distinguishes a tab, open or closed, from its person's other tabs, by node id. */
-  readonly boatOf?: (node: string, person: Person) => BoatLook
+  readonly boatOf?: (node: string, person: Person) => TabBadge
   /** How many of `tabs` are connected, including this one. */
   readonly inTouch: number
   readonly leader: TabId | null
@@ -363,7 +363,7 @@ export interface DeviceBack {
 }
 
 /** Notices about recovery, in addition to those in `Notice`. */
-export type GoingOnNotice =
+export type RecoveryNotice =
   /** `kept`: the number of own edits that are waiting. */
   | { readonly is: 'go-on'; readonly missing: readonly Tab[]; readonly kept: number }
   /** Replaces `read-along` if a user without a copy may force a new cluster. */
@@ -383,7 +383,7 @@ export interface ServerCopy {
   readonly isReadOnly?: true
 }
 
-export type GoingOnAction =
+export type RecoveryAction =
   /** Asks the signaling server to keep the list, or to forget it. */
   | { readonly do: 'keep-on-server'; readonly on: boolean }
   /** Forces a new cluster without the missing devices. Sent after the user has confirmed. */
@@ -397,7 +397,7 @@ export type GoingOnAction =
  * `open`: open `more` tabs. `look`: open the cluster panel. `close`: close the leader's tab (`isThis` if it is this one). `done`: another
  * tab leads now.
  */
-export type OwnTabsStep =
+export type PracticeGuideStep =
   | { readonly step: 'open'; readonly more: number }
   | { readonly step: 'look' }
   | { readonly step: 'close'; readonly isThis: boolean }
@@ -413,7 +413,7 @@ export interface Flag {
   readonly pattern: Pattern
 }
 
-/** `name` is never empty. A person without a name is called by the flag (`calledBy` in words/called.ts), for example "Plum". */
+/** `name` is never empty. A person without a name is called by the flag (`displayName` in words/called.ts), for example "Plum". */
 export interface Person {
   readonly id: PersonId
   readonly name: string
@@ -441,7 +441,7 @@ export type TabId = string
 export type Millis = number
 
 /** The colour and number that distinguish several tabs of one person. */
-export interface BoatLook {
+export interface TabBadge {
   readonly hue: Hue
   /** In the order of opening. Null if there is only one. */
   readonly number: number | null
@@ -453,7 +453,7 @@ export interface Tab {
   readonly code: string
   readonly person: Person
   /** Absent if the tab needs no badge to distinguish it from this person's other tabs. */
-  readonly boat?: BoatLook
+  readonly boat?: TabBadge
   /** "computer", "phone", or "server" for a keeper. Null if unknown. */
   readonly device: string | null
   readonly me: boolean
@@ -561,13 +561,13 @@ export interface Add {
 }
 
 /** A field's text from before a paste, returned to the field by Undo. The numbers increase. */
-export interface Returned {
+export interface ReturnedText {
   readonly number: number
   readonly text: string
 }
 
 /** The text and revision that the user began to edit. Changes that others have made since are merged. */
-export interface Saw {
+export interface EditBase {
   readonly revision: number
   readonly was: string
 }
@@ -582,13 +582,13 @@ export interface DeletedItem {
 }
 
 /** A person's contribution to an item. */
-export interface Did {
+export interface Contribution {
   readonly by: Person
   readonly did: 'added' | 'edited' | 'finished' | 'reopened'
 }
 
 /** One event in an item's history. */
-export interface ItemDeed {
+export interface ItemEvent {
   /** Null if unknown. */
   readonly by: Person | null
   /** `earlier`: an old text whose author is no longer known. */
@@ -602,7 +602,7 @@ export interface ItemDeed {
 /** The history of an agreed item. Pending items have none. */
 export interface ItemHistory {
   /** The newest first. */
-  readonly deeds: readonly ItemDeed[]
+  readonly deeds: readonly ItemEvent[]
   /** False if older events were dropped. */
   readonly isWhole: boolean
 }

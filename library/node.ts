@@ -1,5 +1,5 @@
 /** Runs one node of a cluster in this process, with the caller's state machine. */
-import { create, mint, reopen } from '../shared/host/node-start.ts'
+import { create, createEmptyNode, reopen } from '../shared/host/node-start.ts'
 import type { OpenedNode } from '../shared/host/node-start.ts'
 import { Host } from '../shared/host/host.ts'
 import type { Disk, OpenError, Result, Transport } from '../shared/host/ports.ts'
@@ -53,7 +53,7 @@ export async function createNode<R>(options: NodeOptions<R> & { readonly voters?
   const identity = { node: id, machine: id, nonce: crypto.randomUUID(), at: Date.now() }
   if (voters === undefined) {
     const node = new EmbeddedNode(options)
-    return node.run(openedOrThrow(await mint(disk, { ...identity, cluster: await node.met }), id))
+    return node.run(openedOrThrow(await createEmptyNode(disk, { ...identity, cluster: await node.discoveredCluster }), id))
   }
   if (!voters.includes(id)) throw new RangeError(`${id} is not among the voters that found the cluster`)
   const created = await create(disk, { ...identity, cluster: clusterOf(voters) }, foundingState(voters))
@@ -81,7 +81,7 @@ function openedOrThrow(stored: Result<OpenedNode, OpenError<unknown>>, id: strin
 
 class EmbeddedNode<R> implements RunningNode<R> {
   /** Resolves with the cluster id of the first member that this node connects to. */
-  readonly met: Promise<ClusterId>
+  readonly discoveredCluster: Promise<ClusterId>
   readonly stopped: Promise<string>
   readonly #clock = systemClock()
   readonly #proposals = new Proposals<R>(sessionName(0, crypto.randomUUID()), STORES_NOTHING, new Uint8Array())
@@ -91,7 +91,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
   constructor({ id, machine, transport }: NodeOptions<R>) {
     let resolveCluster: (cluster: ClusterId) => void
     let resolveStopped: (why: string) => void
-    this.met = new Promise((resolve) => (resolveCluster = resolve))
+    this.discoveredCluster = new Promise((resolve) => (resolveCluster = resolve))
     this.stopped = new Promise((resolve) => (resolveStopped = resolve))
     const who = { tab: id, machine: id, person: { id, name: id }, build: 'flotilla/host', votes: true }
     const replica = new HostedReplica(machine, REPLICATION)

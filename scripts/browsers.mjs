@@ -99,7 +99,8 @@ async function aptInstall(browsers) {
   // One package at a time, so that an unavailable one does not block the others.
   for (const { debian } of browsers) {
     console.log(`Installing ${debian} (apt-get) ...`)
-    const { code, output } = await run(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', debian], options); if (code !== 0) console.error(output)
+    const { code, output } = await run(['apt-get', 'install', '-y', '-qq', '--no-install-recommends', debian], options)
+    if (code !== 0) console.error(output)
   }
 }
 

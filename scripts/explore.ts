@@ -5,7 +5,7 @@
 //   npm run explore -- leaving --states 2000000     farther (a million states take about 2 GB and two minutes)
 //   npm run explore -- --rules                      disables each rule in turn, and prints the shortest counterexample
 import { parseArgs } from 'node:util'
-import { BROKEN_RULES } from '../tests/explore/mutants.ts'
+import { MODEL_MUTANTS } from '../tests/explore/mutants.ts'
 import type * as Entry from '../tests/explore/entry.ts'
 import { explore } from '../tests/explore/search.ts'
 import type { Report } from '../tests/explore/search.ts'
@@ -37,7 +37,7 @@ function showModels(): void {
 }
 
 async function showRules(): Promise<void> {
-  for (const { rule, model, patches, invariants } of BROKEN_RULES.filter((broken) => broken.model.includes(wanted))) {
+  for (const { rule, model, patches, invariants } of MODEL_MUTANTS.filter((broken) => broken.model.includes(wanted))) {
     const { exploreModel } = await buildWithMutant<typeof Entry>('tests/explore/entry.ts', patches)
     const before = performance.now()
     console.log(`WITHOUT: ${rule}`)

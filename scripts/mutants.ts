@@ -17,11 +17,11 @@ import { parseArgs } from 'node:util'
 import { isCaught, isCaughtSoon, KILLS, PAGE, pageOf, readKills } from '../tests/mutants/kills.ts'
 import type { Kill } from '../tests/mutants/kills.ts'
 import { MUTANTS } from '../tests/mutants/list.ts'
-import { misfits } from '../tests/mutants/stale-patches.ts'
+import { stalePatches } from '../tests/mutants/stale-patches.ts'
 import type { Mutant } from '../tests/mutants/mutant.ts'
 import { SURVIVORS } from '../tests/mutants/survivors.ts'
-import { isInCore, isInSimulations, swarm } from '../tests/mutants/simulations.ts'
-import type { Swarmed, Simulations } from '../tests/mutants/simulations.ts'
+import { isInCore, isInSimulations, searchSeeds } from '../tests/mutants/simulations.ts'
+import type { SeedSearch, Simulations } from '../tests/mutants/simulations.ts'
 import { NOT_LOADED, unitTests } from '../tests/mutants/units.ts'
 import type { CaughtByTest } from '../tests/mutants/units.ts'
 
@@ -32,7 +32,7 @@ type Answer =
   /** A heartbeat: a test or a simulation began or ended, so the child is not stuck. */
   | { readonly type: 'goes on'; readonly title?: string }
   | { readonly type: 'tested'; readonly test: CaughtByTest | null }
-  | { readonly type: 'swarmed'; readonly swarm: Swarmed }
+  | { readonly type: 'swarmed'; readonly swarm: SeedSearch }
 
 /**
  * After this many seconds without a message, the mutant is assumed to loop for ever. Only seconds in which the parent ran count, because it
@@ -50,7 +50,7 @@ function serve(): void {
   process.on('message', (job: Job) => {
     if (job.type === 'test') void units.then(async (tests) => reply({ type: 'tested', test: await tests.run(job.mutant.patches) }))
     else
-      void swarm(job.mutant, job.simulations, job.from, job.to, () => reply({ type: 'goes on' })).then((swarm) =>
+      void searchSeeds(job.mutant, job.simulations, job.from, job.to, () => reply({ type: 'goes on' })).then((swarm) =>
         reply({ type: 'swarmed', swarm }),
       )
   })
@@ -108,7 +108,7 @@ async function main(): Promise<void> {
     },
     allowPositionals: true,
   })
-  const stale = MUTANTS.flatMap((mutant) => misfits(mutant).map((why) => `DOES NOT FIT: ${mutant.name}: ${why}`))
+  const stale = MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `DOES NOT FIT: ${mutant.name}: ${why}`))
   for (const line of stale) console.log(line)
   if (stale.length > 0) process.exitCode = 1
   const kills = new Map(existsSync(KILLS) ? readKills() : [])
@@ -151,7 +151,13 @@ async function test(runner: MutantProcess, mutant: Mutant): Promise<CaughtByTest
   return answer.type === 'tested' ? answer.test : null
 }
 
-async function search(runner: MutantProcess, mutant: Mutant, simulations: Simulations, to: number, known: Swarmed | null): Promise<Swarmed> {
+async function search(
+  runner: MutantProcess,
+  mutant: Mutant,
+  simulations: Simulations,
+  to: number,
+  known: SeedSearch | null,
+): Promise<SeedSearch> {
   if (known !== null && (known.invariant !== null || known.seeds >= to)) return known
   const from = (known?.seeds ?? 0) + 1
   const answer = await runner.ask({ type: 'swarm', mutant, simulations, from, to })
@@ -169,7 +175,7 @@ function write(kills: ReadonlyMap<string, Kill>): void {
 
 function describe({ name, test, swarm, bare }: Kill): string {
   const tested = test === null ? 'no test' : `${test.file} ${test.title.split(' > ').at(-1)}`
-  const found = (what: string, swarmed: Swarmed | null | undefined): string => {
+  const found = (what: string, swarmed: SeedSearch | null | undefined): string => {
     if (swarmed == null) return ''
     return swarmed.invariant === null ? `; not in ${swarmed.seeds} ${what}` : `; ${what} ${swarmed.seeds}: ${swarmed.invariant}`
   }

@@ -4,27 +4,27 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { bundleSimulator } from './sim-bundle.ts'
-import type { AnyVerdict, Kind } from './sim-kinds.ts'
-import type { Answer, Order } from './sim-worker.ts'
+import type { AnyResult, SimulationKind } from './sim-kinds.ts'
+import type { Answer, SeedJob } from './sim-worker.ts'
 
 export interface Search {
   readonly from: number
   readonly count: number
-  readonly kind: Kind
+  readonly kind: SimulationKind
   /** Does not stop at a failure. */
   readonly all: boolean
-  readonly failed: (seed: number, result: AnyVerdict | null, why: string) => void
+  readonly failed: (seed: number, result: AnyResult | null, why: string) => void
   /** Called after every seed. */
-  readonly progress: (seeds: number, events: number, result: AnyVerdict | null) => void
+  readonly progress: (seeds: number, events: number, result: AnyResult | null) => void
 }
 
-export interface Found {
+export interface SearchTotals {
   readonly seeds: number
   readonly events: number
   readonly failures: number
 }
 
-export async function search({ from, count, kind, all, failed, progress }: Search): Promise<Found> {
+export async function search({ from, count, kind, all, failed, progress }: Search): Promise<SearchTotals> {
   const folder = mkdtempSync(join(tmpdir(), 'flotilla-sim-'))
   const file = join(folder, 'worker.mjs')
   writeFileSync(file, await bundleSimulator('scripts/sim-worker.ts'))
@@ -38,7 +38,7 @@ export async function search({ from, count, kind, all, failed, progress }: Searc
       const ask = (): void => {
         if (isOver()) void worker.terminate().then(() => resolve())
         // oxlint-disable-next-line require-post-message-target-origin -- a worker of Node's has no origin
-        else worker.postMessage({ seed: next++, kind } satisfies Order)
+        else worker.postMessage({ seed: next++, kind } satisfies SeedJob)
       }
       worker.on('error', reject)
       worker.on('message', (answer: Answer) => {

@@ -18,7 +18,7 @@ import { recordSeed } from '../tests/sim/harness/record.ts'
 import { runSeed, scheduleOf } from '../tests/sim/harness/run.ts'
 import { asTest, shrink } from '../tests/sim/harness/shrink.ts'
 import type { RunOptions } from '../tests/sim/harness/run.ts'
-import { runIn, type AnyVerdict, type Kind } from './sim-kinds.ts'
+import { runIn, type AnyResult, type SimulationKind } from './sim-kinds.ts'
 import { search } from './sim-search.ts'
 
 /** The budget of simulated events for shrinking: about a minute. */
@@ -46,7 +46,7 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: Kind = (['bare', 'mesh', 'parted', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
+const kind: SimulationKind = (['bare', 'mesh', 'parted', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)
@@ -148,7 +148,7 @@ function progressLine(): ((text: string) => void) & { end(): void } {
   return Object.assign(print, { end })
 }
 
-function describe(verdict: AnyVerdict): string {
+function describe(verdict: AnyResult): string {
   const { seed, violation, steps } = verdict
   const numbers =
     'unions' in verdict

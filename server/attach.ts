@@ -9,7 +9,7 @@ import { logNothing } from './log.ts'
 import { pathOf, readLibrary } from './http/static-site.ts'
 import type { SignalingHere } from './signaling/virtual-peers.ts'
 import { SocketServer } from './signaling/socket-server.ts'
-import { takeOff } from './http/listeners.ts'
+import { stripPathPrefix } from './http/listeners.ts'
 
 const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 
@@ -34,10 +34,11 @@ export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false
   const library = readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))
   inner.on('request', (request, response) => library.serve(request, response))
   const socketServer = new SocketServer({ http: inner, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
-  takeOff(ROOMS, inner)
+  stripPathPrefix(ROOMS, inner)
   const emit = http.emit.bind(http)
   const divert = (event: string, ...args: unknown[]): boolean => {
-    const isOurs = (event === 'request' || event === 'upgrade') && SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
+    const isOurs =
+      (event === 'request' || event === 'upgrade') && SIGNALING_PATHS.some((path) => pathOf(args[0] as IncomingMessage).startsWith(path))
     return isOurs ? inner.emit(event, ...args) : emit(event, ...args)
   }
   http.emit = divert as typeof http.emit

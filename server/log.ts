@@ -20,7 +20,7 @@ export function reasonOf(error: unknown): string {
 }
 
 /** Returns a function that maps a secret to a short hash. The salt is new at every start, so a leaked log reveals no room id. */
-export function marker(): (secret: string) => string {
+export function createAnonymizer(): (secret: string) => string {
   const salt = randomBytes(16)
   return (secret) => createHash('sha256').update(salt).update(secret).digest('base64url').slice(0, 8)
 }

@@ -1,13 +1,13 @@
 /** Starts the server with settings from the environment. Everything else is in server.ts, which tests start in their own process. */
 import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
-import { addressesOutside, localName } from './http/public-urls.ts'
+import { publicUrls, localName } from './http/public-urls.ts'
 import { ownCertificate, type Certificate } from './http/certificate.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
 import { closeOnSignals } from './shutdown.ts'
-import { whyNoPort } from './http/listeners.ts'
+import { describeListenError } from './http/listeners.ts'
 
 // LevelDB creates its files with the default mode, and they contain the secrets of share links.
 process.umask(0o077)
@@ -21,12 +21,12 @@ const server = await startServer({
   stun: stunPort === 'off' ? undefined : stunPort,
   https,
   log: logToStdout,
-}).catch((error: unknown) => fail(`Flotilla cannot start: ${whyNoPort(error, { setting: 'PORT', port, host })}.`))
+}).catch((error: unknown) => fail(`Flotilla cannot start: ${describeListenError(error, { setting: 'PORT', port, host })}.`))
 closeOnSignals(() => server.close())
 
 const others = server.addresses().filter((address) => address !== server.here)
 if (server.noHttps !== null) {
-  print(`There is no https: ${whyNoPort(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
+  print(`There is no https: ${describeListenError(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
   if (others.some((address) => address.startsWith('http:'))) print('Phones and other computers can read and edit, but they store nothing.')
 }
 if (server.noKeeper !== null) {
@@ -43,7 +43,7 @@ async function selfSignedCertificate({ certificates, ...outside }: ServerSetting
   if (certificates === 'off') return ownCertificate(null, names)
   return ownCertificate(certificates, names).catch((error: unknown) => {
     print(`The certificate for https cannot be kept in ${certificates} (${String(error)}).`)
-    const isForPhones = addressesOutside({ ...outside, httpsPort: null }).length > 0
+    const isForPhones = publicUrls({ ...outside, httpsPort: null }).length > 0
     print(`${isForPhones ? 'Phones' : 'Browsers'} will warn again after each restart. CERTIFICATES can name another folder.`)
     return ownCertificate(null, names)
   })

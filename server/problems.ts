@@ -1,5 +1,5 @@
 /** Tracks a server's current problems. Each is logged when it begins and ends, and shown in `/healthz` and `/metrics`. */
-import { marker, type Logger } from './log.ts'
+import { createAnonymizer, type Logger } from './log.ts'
 
 /** Problem kinds, which are also the names of their log events. docs/running.md explains each. */
 export const PROBLEM_KINDS = ['no-keeper', 'disk-full', 'write-failed', 'folder-lost', 'damaged-folder', 'damaged-list'] as const
@@ -28,7 +28,7 @@ export function countingFailures(log: Logger): { readonly log: Logger; readonly 
 
 export class Problems {
   readonly #log: Logger
-  readonly #anonymize = marker()
+  readonly #anonymize = createAnonymizer()
   /** The rooms that have each problem. The empty string stands for the whole server. */
   readonly #current = new Map<ProblemKind, Set<string>>()
   readonly #warned = new Set<string>()

@@ -2,8 +2,8 @@
 import { createServer, type Server as HttpServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
-import { addressHere, addressesOutside, isFromHere, localName } from './http/public-urls.ts'
-import { answerJson, Health } from './http/health.ts'
+import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-urls.ts'
+import { sendJson, Health } from './http/health.ts'
 import type { KeeperLimits } from './keeper/keeper.ts'
 import type { KeeperService } from './keeper/service.ts'
 import type { RedisBridge } from './signaling/redis-bridge.ts'
@@ -11,10 +11,10 @@ import type { TakeSeat } from './signaling/virtual-peers.ts'
 import { SERVER_LIMITS, type ServerLimits } from './signaling/limits.ts'
 import { logNothing, type Logger } from './log.ts'
 import { countingFailures, Problems } from './problems.ts'
-import { contentSecurityPolicy, originsOf, pathOf, readSite, withItsHash } from './http/static-site.ts'
+import { contentSecurityPolicy, originsOf, pathOf, readSite, encodedHashRedirect } from './http/static-site.ts'
 import { startStun, type StunServer } from './stun.ts'
 import { SocketServer } from './signaling/socket-server.ts'
-import { openHttps, socketsOf, takeOff, type HttpsOptions, type SecureWay } from './http/listeners.ts'
+import { openHttps, trackSockets, stripPathPrefix, type HttpsOptions, type HttpsListener } from './http/listeners.ts'
 
 export interface ServerOptions {
   /** 0 uses any free port. */
@@ -67,12 +67,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const { ice = [], trustProxy = false, host } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
-  const closeSockets = socketsOf(http)
+  const closeSockets = trackSockets(http)
   const limits = { ...SERVER_LIMITS, ...options.limits }
   const stun = await openStun(options, log)
   const bridge = await connectRedis(options, log)
   const problems = new Problems(log)
-  const service = await openKeeper(options, { log, problems, neighbours: bridge, switchboard: () => socketServer })
+  const service = await openKeeper(options, { log, problems, bridge, socketServer: () => socketServer })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
   let noHttps: unknown = null
   const https = await openOptionalHttps(http, options, log).catch((error: unknown) => {
@@ -81,12 +81,20 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
-  const socketServer: SocketServer = createSocketServer(service, { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, log })
+  const socketServer: SocketServer = createSocketServer(service, {
+    http,
+    limits,
+    ice,
+    stun: stun?.port ?? null,
+    trustProxy,
+    neighbours: bridge,
+    log,
+  })
   let { port } = options
-  const here = (): string => addressHere({ host, port })
-  const addresses = (): readonly string[] => addressesOutside({ host, publicUrl, port, httpsPort })
+  const here = (): string => localUrl({ host, port })
+  const addresses = (): readonly string[] => publicUrls({ host, publicUrl, port, httpsPort })
   const folder = options.publicUrl === undefined ? '/' : new URL(options.publicUrl).pathname
-  const health = new Health({ switchboard: socketServer, service, problems, failures })
+  const health = new Health({ socketServer, service, problems, failures })
   serveHttp(http, socketServer, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
   port = await listen(http, options).catch(async (error: unknown) => {
     await Promise.all([https?.close(), stun?.close(), service?.close()])
@@ -105,7 +113,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     addresses,
     counts: () => socketServer.counts(),
     close: () => {
-      health.isEnding = true
+      health.isShuttingDown = true
       // The keeper hands its lists over while the tabs are still connected.
       closed ??= Promise.resolve(service?.close())
         .then(() => Promise.all([closeSockets(socketServer.close()), https?.close(), stun?.close()]))
@@ -117,7 +125,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 }
 
 /** Another server on this computer may be using the port. The error is logged and rethrown, and the caller continues without https. */
-async function openOptionalHttps(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<SecureWay | null> {
+async function openOptionalHttps(http: HttpServer, { https, host }: ServerOptions, log: Logger): Promise<HttpsListener | null> {
   if (https === undefined) return null
   return openHttps(http, https, host).catch((error: unknown) => {
     log('no-https', { port: https.port, why: String(error) })
@@ -150,7 +158,7 @@ function createSocketServer(
     },
   })
   service?.start((keeper) => {
-    options.neighbours?.keepWith(keeper, socketServer)
+    options.neighbours?.attachKeeper(keeper, socketServer)
     for (const room of socketServer.rooms.keys()) keeper.entered(room)
   })
   return socketServer
@@ -159,15 +167,15 @@ function createSocketServer(
 interface KeeperContext {
   readonly log: Logger
   readonly problems: Problems
-  readonly neighbours: RedisBridge | null
+  readonly bridge: RedisBridge | null
   /** A getter, because the socket server is created after the keeper, which needs it only once a tab has joined. */
-  readonly switchboard: () => SocketServer
+  readonly socketServer: () => SocketServer
 }
 
 /** Opens the keeper. Its code is loaded only if a folder is configured. */
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
-  { log, problems, neighbours: bridge, switchboard: socketServer }: KeeperContext,
+  { log, problems, bridge, socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
   const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([import('./keeper/keeper.ts'), import('./keeper/service.ts')])
@@ -202,21 +210,21 @@ function serveHttp(http: HttpServer, socketServer: SocketServer, health: Health,
   http.on('request', (request, response) => {
     const path = pathOf(request)
     if (path.startsWith('/socket.io/')) return undefined
-    if (health.answer(request, response)) return undefined
+    if (health.handle(request, response)) return undefined
     if (path === '/addresses') {
-      if (!isFromHere(request)) return void response.writeHead(204).end()
+      if (!isLocalRequest(request)) return void response.writeHead(204).end()
       // Browsers store data per origin, so a page opened under another host name is also given the localhost URL.
       const isLocalhost = /^localhost(?::|$)/i.test(request.headers.host ?? '')
-      return answerJson(response, { addresses: isLocalhost ? addresses() : [...addresses(), here()] })
+      return sendJson(response, { addresses: isLocalhost ? addresses() : [...addresses(), here()] })
     }
     // Redirect to add the prefix's trailing slash, or the page's relative URLs would resolve outside the prefix.
-    const location = withItsHash(request.url ?? '', folder) ?? (`${path}/` === folder ? folder : null)
+    const location = encodedHashRedirect(request.url ?? '', folder) ?? (`${path}/` === folder ? folder : null)
     if (location !== null) return void response.writeHead(308, { location, 'cache-control': 'no-store' }).end()
     return site.serve(request, response)
   })
   // Serve the room library and signaling at the same paths as in an app's own server (`attach.ts`).
-  takeOff(ROOMS, http)
-  if (folder !== '/') takeOff(folder, http)
+  stripPathPrefix(ROOMS, http)
+  if (folder !== '/') stripPathPrefix(folder, http)
   http.on('clientError', (_error, socket) => {
     socketServer.count('http-malformed')
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nconnection: close\r\n\r\n')

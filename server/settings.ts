@@ -72,7 +72,8 @@ export function readSettings(environment: Environment, dist: string): ServerSett
     ice: [...(stun === undefined ? [] : [{ urls: stun }]), ...(turn === undefined ? [] : [{ urls: turn, username, credential }])],
     httpsPort,
     certificate: readCertificate(env, wrong),
-    certificates: read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ?? join(home(), '.flotilla'),
+    certificates:
+      read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ?? join(home(), '.flotilla'),
     publicUrl: read('PUBLIC_URL', 'the address of the page, like https://example.org/lists/', parsePageUrl),
     connectTo: read('SIGNALING_ORIGINS', 'origins like https://signals.example.org', origins) ?? [],
     trustProxy: read('TRUST_PROXY', '1 or 0', parseBoolean) ?? false,

@@ -3,11 +3,11 @@
  * instead of "he deleted" or "she deleted".
  */
 import type { Texts } from './en.ts'
-import { formatOf, pluralOf } from './format.ts'
+import { localeFormat, pluralRules } from './format.ts'
 
-const format = formatOf('ar')
+const format = localeFormat('ar')
 const { number, list } = format
-const plural = pluralOf<'zero' | 'one' | 'two' | 'few' | 'many'>('ar')
+const plural = pluralRules<'zero' | 'one' | 'two' | 'few' | 'many'>('ar')
 
 /** A counted noun in its six forms. That for two is another one after a preposition or a noun, so there is a second list. */
 type Noun = readonly [zero: string, one: string, two: string, few: string, many: string, other: string]

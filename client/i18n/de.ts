@@ -1,10 +1,10 @@
 /** All texts of the page in German. People are addressed as "du", and nobody is given a gender. */
 import type { Texts } from './en.ts'
-import { formatOf, pluralOf } from './format.ts'
+import { localeFormat, pluralRules } from './format.ts'
 
-const format = formatOf('de')
+const format = localeFormat('de')
 const { number, list } = format
-const plural = pluralOf<'one'>('de')
+const plural = pluralRules<'one'>('de')
 
 const items = (n: number): string => plural(n, { one: '1 Eintrag', other: `${number(n)} Einträge` })
 const changes = (n: number): string => plural(n, { one: '1 Änderung', other: `${number(n)} Änderungen` })

@@ -5,11 +5,11 @@ import { textsOf } from './language.svelte.ts'
 const FLAGS = textsOf('flags')
 
 /** The user's chosen name, or the default name for their flag. */
-export function calledBy(name: string, flag: Flag): string {
+export function displayName(name: string, flag: Flag): string {
   return name.trim() || FLAGS[flag.hue]
 }
 
 /** The name to store for what the user entered. Empty if it equals the default name, which must keep following the flag. */
-export function ownName(given: string, flag: Flag): string {
-  return given.trim() === calledBy('', flag) ? '' : given.trim()
+export function customName(given: string, flag: Flag): string {
+  return given.trim() === displayName('', flag) ? '' : given.trim()
 }

@@ -5,7 +5,7 @@
  * Style: no full stop after a single phrase, names instead of "he" or "she", no blame. `term`, `candidate`, `log` and `commit` appear only
  * in the cluster view. Names and other user content arrive already wrapped in bidi isolation marks.
  */
-import { formatOf, type LocaleFormat } from './format.ts'
+import { localeFormat, type LocaleFormat } from './format.ts'
 
 /** A sentence whose beginning is bold. */
 type Pair = readonly [bold: string, rest: string]
@@ -40,7 +40,7 @@ type Device = string | null
 
 const ROLES = { leader: 'the leader', candidate: 'a candidate', follower: 'a follower', learner: 'a learner' } as const
 
-const format: LocaleFormat = { ...formatOf('en-GB'), number, list }
+const format: LocaleFormat = { ...localeFormat('en-GB'), number, list }
 
 export const en = {
   format,
@@ -243,7 +243,7 @@ export const en = {
     allInTouch: (tabs: number) => pair(plural(tabs, 'tab'), ', all in touch'),
     allWithServer: (tabs: number) => pair(`${plural(tabs, 'tab')} and the server`, ', all in touch'),
     inTouch: (there: number, tabs: number) => pair(`${there} of ${plural(tabs, 'tab')}`, ' in touch'),
-    /** Replaces `inTouch` when the cluster also has non-voting tabs. */
+    /** Replaces `untilConnected` when the cluster also has non-voting tabs. */
     votersInTouch: (there: number, tabs: number) => pair(`${there} of ${plural(tabs, 'voting tab')}`, ' in touch'),
     somebodyOutOfReach: pair('Somebody', ' out of reach'),
     nobodyInSight: pair('Nobody', ' in sight'),
@@ -357,7 +357,8 @@ export const en = {
     /** `device`: the type of the only missing device, or "tab". Null for several devices or a person. */
     consequence: (device: Device) =>
       `You go on with the list as it is here. What only ${device === null ? 'they have' : `that ${device} has`} comes in once ${device === null ? 'they are' : 'it is'} back, and you see where both changed the same.`,
-    awaySince: (who: string, devices: number, since: string) => `${capitalize(who)} ${devices > 1 ? 'have' : 'has'} been away since ${since}`,
+    awaySince: (who: string, devices: number, since: string) =>
+      `${capitalize(who)} ${devices > 1 ? 'have' : 'has'} been away since ${since}`,
     editsKept: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${plural(edits, 'edit')} are`} kept here.`,
     waitOrGoOn: (isOne: boolean) => `Wait for ${pronoun(isOne)}, or go on without ${pronoun(isOne)}.`,
     toWrite: (who: string, isOne: boolean) => `To write, wait for ${who}, or go on without ${pronoun(isOne)}.`,
@@ -552,7 +553,8 @@ export const en = {
       capitalize(parts.map(({ did, who }) => `${VERBS[did]} by ${who ?? 'you'}`).join(', ')),
     /** "Since yesterday: Ben added 3 and finished 2, somebody renamed the list". A null `who` is an unknown user. */
     sum: (since: string, people: readonly { readonly who: string | null; readonly did: readonly (readonly [Verb, number])[] }[]) => {
-      const describe = ([did, items]: readonly [Verb, number]): string => (did === 'renamed' ? 'renamed the list' : `${VERBS[did]} ${items}`)
+      const describe = ([did, items]: readonly [Verb, number]): string =>
+        did === 'renamed' ? 'renamed the list' : `${VERBS[did]} ${items}`
       return `Since ${since}: ${people.map(({ who, did }) => `${who ?? 'somebody'} ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since: string, changes: number, names: string) =>

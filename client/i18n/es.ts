@@ -1,10 +1,10 @@
 /** All texts of the page in Spanish. People are addressed as "tú", and nobody is given a gender. */
 import type { Texts } from './en.ts'
-import { formatOf, pluralOf } from './format.ts'
+import { localeFormat, pluralRules } from './format.ts'
 
-const format = formatOf('es')
+const format = localeFormat('es')
 const { number, list } = format
-const plural = pluralOf<'one'>('es')
+const plural = pluralRules<'one'>('es')
 
 const items = (n: number): string => plural(n, { one: '1 elemento', other: `${number(n)} elementos` })
 const changes = (n: number): string => plural(n, { one: '1 cambio', other: `${number(n)} cambios` })

@@ -15,7 +15,7 @@ export interface LocaleFormat {
 }
 
 /** If `language` has no region, the browser's region (as in "de-CH" or "ar-EG") determines digits and separators. */
-export function formatOf(language: string): LocaleFormat {
+export function localeFormat(language: string): LocaleFormat {
   const regional = typeof navigator === 'undefined' ? [] : navigator.languages
   const locale = regional.find((one) => one.startsWith(`${language}-`)) ?? language
   let numbers: Intl.NumberFormat | undefined
@@ -31,7 +31,7 @@ export function formatOf(language: string): LocaleFormat {
 /** Picks the plural form for a number. `Form`: the Unicode plural categories of the language. */
 export type Plural<Form extends Intl.LDMLPluralRule> = (n: number, forms: { readonly [form in Form]: string }) => string
 
-export function pluralOf<Form extends Intl.LDMLPluralRule>(language: string): Plural<Form | 'other'> {
+export function pluralRules<Form extends Intl.LDMLPluralRule>(language: string): Plural<Form | 'other'> {
   let rules: Intl.PluralRules | undefined
   return (n, forms) => {
     const all: { readonly [form in Intl.LDMLPluralRule]?: string } & { readonly other: string } = forms

@@ -1,10 +1,10 @@
 /** All texts of the page in French. People are addressed as "vous", and nobody is given a gender. */
 import type { Texts } from './en.ts'
-import { formatOf, pluralOf } from './format.ts'
+import { localeFormat, pluralRules } from './format.ts'
 
-const format = formatOf('fr')
+const format = localeFormat('fr')
 const { number, list } = format
-const plural = pluralOf<'one'>('fr')
+const plural = pluralRules<'one'>('fr')
 
 const items = (n: number): string => plural(n, { one: `${number(n)} élément`, other: `${number(n)} éléments` })
 const changes = (n: number): string => plural(n, { one: `${number(n)} modification`, other: `${number(n)} modifications` })

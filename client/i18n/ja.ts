@@ -1,8 +1,8 @@
 /** All texts of the page in Japanese: polite form in sentences, short nouns on buttons. Japanese has no plural. */
 import type { Texts } from './en.ts'
-import { formatOf } from './format.ts'
+import { localeFormat } from './format.ts'
 
-const format = formatOf('ja')
+const format = localeFormat('ja')
 const { number, list } = format
 
 const tabs = (n: number): string => `${number(n)}個のタブ`

@@ -43,7 +43,7 @@ class Language {
   }
 
   /** Loads the initial language before the first render. Returns null if no dictionary needs loading. */
-  begin(): Promise<void> | null {
+  init(): Promise<void> | null {
     const stored = read('localStorage', STORAGE_KEY)
     this.#choice = isCode(stored) ? stored : 'browser'
     return this.#wanted === 'en' ? null : this.#load()
@@ -80,10 +80,10 @@ export const language = new Language()
  * @__NO_SIDE_EFFECTS__
  */
 export function textsOf<Part extends keyof Texts>(part: Part): Texts[Part] {
-  return live(en[part], () => language.texts[part])
+  return liveTexts(en[part], () => language.texts[part])
 }
 
 /** A proxy that reads each property from the object that `current` returns at that moment. */
-export function live<Part extends object>(english: Part, current: () => Part): Part {
+export function liveTexts<Part extends object>(english: Part, current: () => Part): Part {
   return new Proxy(english, { get: (_, key) => Reflect.get(current(), key) as unknown })
 }

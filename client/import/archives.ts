@@ -1,8 +1,8 @@
 /** Extracts text from zip files: archives exported by list apps, Excel workbooks and Word documents. */
 import { unzipSync, type Unzipped } from 'fflate'
 import { readMark } from '../text/marks.ts'
-import { mayHaveLists, withoutTwins } from './file-names.ts'
-import { FILE_BYTES, textOf, type Unread } from './file-text.ts'
+import { mayHaveLists, withoutDuplicates } from './file-names.ts'
+import { FILE_BYTES, decodeFile, type ImportFailure } from './file-text.ts'
 
 export interface FileText {
   readonly file: string
@@ -15,11 +15,11 @@ const DOCUMENT = 'word/document.xml'
 const OFFICE_MARKERS = ['[Content_Types].xml', 'mimetype', 'Index/Document.iwa']
 
 /** The texts in a zip file, or the reason it cannot be read. `languages`: the browser's languages. */
-export async function textsIn(
+export async function readArchive(
   file: string,
   bytes: Uint8Array<ArrayBuffer>,
   languages: readonly string[],
-): Promise<readonly FileText[] | Unread> {
+): Promise<readonly FileText[] | ImportFailure> {
   try {
     const names = entryNames(bytes)
     if (names.includes(WORKBOOK)) return await readSheets(file, bytes)
@@ -50,22 +50,22 @@ function unzip(bytes: Uint8Array, isWanted: (name: string) => boolean): Unzipped
 }
 
 /** `isNested`: the archive is inside another one. Only one level of nesting is opened. */
-function readEntries(bytes: Uint8Array, languages: readonly string[], isNested = false): readonly FileText[] | Unread {
+function readEntries(bytes: Uint8Array, languages: readonly string[], isNested = false): readonly FileText[] | ImportFailure {
   const files = unzip(bytes, mayHaveLists)
   if (files === null) return 'too-large'
   const all = Object.entries(files).map(([name, content]) => ({ name, content }))
-  return withoutTwins(all).flatMap(({ name, content }) => {
+  return withoutDuplicates(all).flatMap(({ name, content }) => {
     if (/\.zip$/i.test(name)) {
       const inner = isNested ? [] : readEntries(content, languages, true)
       return typeof inner === 'string' ? [] : inner
     }
-    const decoded = textOf(content, ...languages)
+    const decoded = decodeFile(content, ...languages)
     return decoded.ok ? [{ file: name.replace(/^.*\//, ''), text: decoded.text }] : []
   })
 }
 
 /** Converts each sheet to tab-separated text with quoted cells. */
-async function readSheets(file: string, bytes: Uint8Array<ArrayBuffer>): Promise<readonly FileText[] | Unread> {
+async function readSheets(file: string, bytes: Uint8Array<ArrayBuffer>): Promise<readonly FileText[] | ImportFailure> {
   if (unzip(bytes, (name) => name.endsWith('.xml')) === null) return 'too-large'
   const { default: readWorkbook } = await import('read-excel-file/universal')
   const sheets = (await readWorkbook(new Blob([bytes]))).filter(({ data }) => data.length > 0)
@@ -82,7 +82,7 @@ function cellText(cell: unknown): string {
 }
 
 /** Reads a Word document, one line per paragraph. */
-function readWordDocument(file: string, bytes: Uint8Array): readonly FileText[] | Unread {
+function readWordDocument(file: string, bytes: Uint8Array): readonly FileText[] | ImportFailure {
   const document = unzip(bytes, (name) => name === DOCUMENT)?.[DOCUMENT]
   if (document === undefined) return 'too-large'
   const page = new DOMParser().parseFromString(new TextDecoder().decode(document), 'text/xml')

@@ -1,6 +1,6 @@
 /** Reads tasks from an iCalendar file (RFC 5545), as exported by Apple Reminders, Nextcloud, Thunderbird and others. */
 import { clean, cleanLine } from '../text/clean.ts'
-import { asLines, inOrder, type FoundList, type Task } from './types.ts'
+import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
 
 interface CalendarLine {
   /** Upper case. */
@@ -17,7 +17,7 @@ const LINE = /^([\w-]+)((?:;[^=:]+=(?:"[^"]*"|[^":;])*)*):(.*)$/
 type CalendarTask = Task & { readonly isOneTime: boolean }
 
 /** One list for each calendar that has tasks. Returns none if the file is truncated. */
-export function listsInCalendar(text: string): readonly FoundList[] {
+export function listsInCalendar(text: string): readonly ImportedList[] {
   const lists: { name: string; tasks: CalendarTask[] }[] = []
   const open: string[] = []
   let task: CalendarLine[] = []

@@ -1,5 +1,5 @@
 /** Reads CSV exports of known list apps, whose columns also describe lists, subtasks and task types. */
-import type { FoundList } from './types.ts'
+import type { ImportedList } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
 import { byListName, fieldsOf, keyOf } from './records.ts'
 
@@ -21,7 +21,7 @@ const LABELS = /(?: @[^\s@]+)+$/
 const SUBTASK_START = /(?=[▫▪])/
 
 /** The lists in a known app's export, or null for any other table. */
-export function listsInRows(rows: readonly (readonly string[])[]): readonly FoundList[] | null {
+export function listsInRows(rows: readonly (readonly string[])[]): readonly ImportedList[] | null {
   const names = rows.slice(0, HEADER_SEARCH_ROWS).map((row) => row.map(keyOf))
   const at = names.findIndex((row) => KNOWN_HEADERS.some((known) => known.every((name) => row.includes(name))))
   if (at < 0) return null

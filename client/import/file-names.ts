@@ -10,7 +10,7 @@ export function mayHaveLists(path: string): boolean {
 }
 
 /** The list name for a file name. Drops the extension and any id, and shortens the timestamp that names an untitled note. */
-export function nameIn(file: string): string {
+export function listNameFromFile(file: string): string {
   return withoutId(file.replace(/\.[^.]*$/, '')).replace(/^(\d{4}-\d\d-\d\d)T(\d\d)_(\d\d)_.*$/, '$1 $2:$3')
 }
 
@@ -21,7 +21,7 @@ const withoutId = (name: string): string => name.replace(/_all$/, '').replace(/ 
  * Drops duplicate exports. Google Keep saves each note as both JSON and HTML. Notion also saves a table's rows as pages in a sibling
  * folder.
  */
-export function withoutTwins<File extends { readonly name: string }>(files: readonly File[]): readonly File[] {
+export function withoutDuplicates<File extends { readonly name: string }>(files: readonly File[]): readonly File[] {
   const names = new Set(files.map(({ name }) => name))
   const tables = new Set(files.flatMap(({ name }) => (name.endsWith('.csv') ? [withoutId(name.slice(0, -4))] : [])))
   return files.filter(({ name }) => {

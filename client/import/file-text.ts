@@ -1,6 +1,6 @@
 /** Decodes a file's bytes as text, detecting binary formats and the character encoding. */
 import type { TextFormat } from './known-format.ts'
-import { olderEncodingOf } from './older-encodings.ts'
+import { guessLegacyEncoding } from './older-encodings.ts'
 
 /** Larger files are rejected. A full list has at most 10 million characters. */
 export const FILE_BYTES = 20 * 1024 * 1024
@@ -9,9 +9,9 @@ export const FILE_BYTES = 20 * 1024 * 1024
  * Why a file could not be imported. `workbook`: a native spreadsheet format or another archive. `unreadable`: any other binary file.
  * `code`: source code. The upper-case values name a format in which no list was found.
  */
-export type Unread = 'too-large' | 'workbook' | 'unreadable' | 'picture' | 'code' | 'PDF' | TextFormat
+export type ImportFailure = 'too-large' | 'workbook' | 'unreadable' | 'picture' | 'code' | 'PDF' | TextFormat
 
-const MAGIC_BYTES: readonly (readonly [Unread, string])[] = [
+const MAGIC_BYTES: readonly (readonly [ImportFailure, string])[] = [
   ['workbook', 'PK\u0003\u0004'],
   ['workbook', '\u00d0\u00cf\u0011\u00e0'],
   ['PDF', '%PDF'],
@@ -21,10 +21,10 @@ const MAGIC_BYTES: readonly (readonly [Unread, string])[] = [
 ]
 
 /** `languages`: the browser's languages, used to guess the encoding of a file that is neither Unicode nor ASCII. */
-export function textOf(
+export function decodeFile(
   bytes: Uint8Array,
   ...languages: readonly string[]
-): { readonly ok: true; readonly text: string } | { readonly ok: false; readonly why: Unread } {
+): { readonly ok: true; readonly text: string } | { readonly ok: false; readonly why: ImportFailure } {
   if (bytes.length > FILE_BYTES) return { ok: false, why: 'too-large' }
   const start = String.fromCharCode(...bytes.subarray(0, 4))
   const known = MAGIC_BYTES.find(([, magic]) => start.startsWith(magic))
@@ -35,7 +35,7 @@ export function textOf(
   try {
     return { ok: true, text: new TextDecoder('utf-8', { fatal: true }).decode(unfoldCalendar(bytes)) }
   } catch {
-    return { ok: true, text: new TextDecoder(olderEncodingOf(bytes, languages)).decode(bytes) }
+    return { ok: true, text: new TextDecoder(guessLegacyEncoding(bytes, languages)).decode(bytes) }
   }
 }
 

@@ -2,7 +2,7 @@
 import { mayHaveLists } from './file-names.ts'
 
 /** All directly dropped files, plus the files inside dropped folders that may contain lists. */
-export async function filesIn(dropped: readonly FileSystemEntry[]): Promise<readonly File[]> {
+export async function collectFiles(dropped: readonly FileSystemEntry[]): Promise<readonly File[]> {
   const files = await Promise.all(dropped.map((entry) => (isFolder(entry) ? filesWithin(entry) : fileOf(entry as FileSystemFileEntry))))
   return files.flat()
 }
@@ -17,7 +17,7 @@ async function filesWithin(folder: FileSystemDirectoryEntry): Promise<readonly F
   const inside: FileSystemEntry[] = []
   // `readEntries` returns at most 100 entries per call.
   for (let batch = await entriesOf(reader); batch.length > 0; batch = await entriesOf(reader)) inside.push(...batch)
-  return filesIn(inside.filter((entry) => entry.isDirectory || mayHaveLists(entry.fullPath)))
+  return collectFiles(inside.filter((entry) => entry.isDirectory || mayHaveLists(entry.fullPath)))
 }
 
 const entriesOf = (reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> =>

@@ -16,7 +16,7 @@ const PAGE =
   /<(?:!doctype )?html\b|^\s*<(?:!--|(?:head|body|meta|style|title|main|article|section|div|span|form|label|input|table|[uod]l|li|h\d|p|a|b|i)[\s/>])/i
 
 /** Returns null for text that may be hand-written. */
-export function formatOf(file: string, text: string): TextFormat | null {
+export function detectFormat(file: string, text: string): TextFormat | null {
   const start = text.replace(/^\ufeff/, '')
   if (JSON_START.test(start) || /\.json$/i.test(file)) return 'JSON'
   if (/^\s*\{\\rtf/.test(start)) return 'RTF'

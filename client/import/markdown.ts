@@ -2,7 +2,7 @@
 import { linesIn } from '../text/clean.ts'
 import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
-import type { Found, FoundList } from './types.ts'
+import type { ImportedLine, ImportedList } from './types.ts'
 
 /** A setext heading: text underlined with = or -. */
 const UNDERLINED = /^(?![-*+>#|\s]|\d+[.)])(.+)\r?\n(?:(=+)|-+)[ \t]*$/gm
@@ -29,7 +29,10 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 /** Inline formatting and its replacement: wiki links, links, autolinks, bold, italics, code, HTML tags and entities. */
 const FORMATS: readonly (readonly [RegExp, string | ((all: string, content: string, address: string) => string)])[] = [
   [/!?\[\[(?:[^[\]|]*\|)?([^[\]|]+)\]\]/g, '$1'],
-  [/!?\[([^[\]]*)\]\(\s*<?([^\s()<>]*(?:\([^\s()]*\)[^\s()<>]*)*)>?(?:\s+"[^"]*")?\s*\)/g, (_, content, address) => linkOf(content, address)],
+  [
+    /!?\[([^[\]]*)\]\(\s*<?([^\s()<>]*(?:\([^\s()]*\)[^\s()<>]*)*)>?(?:\s+"[^"]*")?\s*\)/g,
+    (_, content, address) => linkOf(content, address),
+  ],
   [/<(https?:\/\/[^\s<>]+)>/g, '$1'],
   [/(\*\*|__|~~)(?=\S)((?:(?!\1).)+)(?<=\S)\1/g, '$2'],
   [/(?<![\p{L}\p{N}*_])([*_])(?=\S)([^*_]+)(?<=\S)\1(?![\p{L}\p{N}*_])/gu, '$2'],
@@ -50,7 +53,7 @@ interface MarkdownPart {
  * If there are several top-level headings, each with list entries, each becomes its own list. Other headings between entries become
  * ordinary lines. In a document with entries, the surrounding prose is excluded by default.
  */
-export function listsInMarkdown(text: string): readonly FoundList[] {
+export function listsInMarkdown(text: string): readonly ImportedList[] {
   return listsInLines(text).map(({ name, lines }) => ({
     name: withoutFormatting(name),
     lines: lines.map((line) => ({ ...line, text: withoutFormatting(line.text) })),
@@ -73,7 +76,7 @@ function linkOf(content: string, address: string): string {
 }
 
 /** Like `listsInMarkdown`, but leaves inline formatting untouched. */
-export function listsInLines(text: string): readonly FoundList[] {
+export function listsInLines(text: string): readonly ImportedList[] {
   const normalized = text
     .replace(FRONT_MATTER, '')
     .replaceAll(COMMENT, '')
@@ -90,7 +93,7 @@ export function listsInLines(text: string): readonly FoundList[] {
   return sections.map(listOf)
 }
 
-function listOf(parts: readonly MarkdownPart[]): FoundList {
+function listOf(parts: readonly MarkdownPart[]): ImportedList {
   const title = parts.findIndex(({ is }) => is === 'heading')
   const first = parts.findIndex(({ is }) => is === 'entries')
   const isTitled = title >= 0 && (first < 0 || title < first)
@@ -118,7 +121,7 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   return parts
 }
 
-function linesOf({ lines, is }: MarkdownPart, heading: boolean): readonly Found[] {
+function linesOf({ lines, is }: MarkdownPart, heading: boolean): readonly ImportedLine[] {
   const content = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/\s+#+\s*$/, '')) : lines
   return itemsOf(content.join('\n')).map(({ text, done }) => {
     return { text: text.replaceAll(BREAK, '\n'), done, heading }

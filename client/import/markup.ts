@@ -4,10 +4,10 @@
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { STRUCK } from '../text/ticked.ts'
-import { asLines, type FoundList } from './types.ts'
+import { asLines, type ImportedList } from './types.ts'
 import { listsInLines } from './markdown.ts'
 
-export function listsInXml(text: string): readonly FoundList[] {
+export function listsInXml(text: string): readonly ImportedList[] {
   const start = text.slice(0, 2_000)
   if (/<en-export\b/i.test(start)) return [...parseMarkup(text, 'text/xml').querySelectorAll('note')].map(listInNote)
   return /<opml\b/i.test(start) ? [listInOutline(parseMarkup(text, 'text/xml'))] : []
@@ -34,7 +34,7 @@ const boxIn = (cell: Element): string => (cell.querySelector(BOX) === null ? '' 
 const parseMarkup = (text: string, type: DOMParserSupportedType): Document => new DOMParser().parseFromString(text, type)
 
 /** Evernote embeds a note's body as HTML, and stores its newer tasks in separate elements. */
-function listInNote(note: Element): FoundList {
+function listInNote(note: Element): ImportedList {
   const textOf = (element: Element | undefined, name: string): string => element?.querySelector(`:scope > ${name}`)?.textContent ?? ''
   const tasks = [...note.querySelectorAll(':scope > task')].map((task) => {
     return { text: clean(textOf(task, 'title')), done: textOf(task, 'taskStatus') === 'completed' }
@@ -43,7 +43,7 @@ function listInNote(note: Element): FoundList {
   return { name: cleanLine(textOf(note, 'title')), lines: [...bodyLines, ...asLines(tasks.filter(({ text }) => text !== ''))] }
 }
 
-function listInOutline(outline: Document): FoundList {
+function listInOutline(outline: Document): ImportedList {
   const items = [...outline.querySelectorAll('outline')].map((one) => ({
     text: clean(parseMarkup(one.getAttribute('text') ?? '', 'text/html').body.textContent),
     done: ['_complete', 'complete', 'checked', '_status'].some((name) => /^(?:true|checked)$/.test(one.getAttribute(name) ?? '')),
@@ -57,7 +57,7 @@ function listInOutline(outline: Document): FoundList {
 /** Metadata to skip: Google Keep's date, labels and attachments, and Notion's page properties. */
 const METADATA = '.note > .heading, .note > .chips, .note > .attachments, .note > .annotations, table.properties'
 
-export function listsInPage(text: string): readonly FoundList[] {
+export function listsInPage(text: string): readonly ImportedList[] {
   const page = parseMarkup(text, 'text/html')
   page.querySelectorAll(METADATA).forEach((element) => element.remove())
   const title = page.querySelector('.title, h1')

@@ -36,7 +36,7 @@ const BY_LANGUAGE: Readonly<Record<string, readonly string[]>> = {
 const SAMPLE_BYTES = 50_000
 
 /** `languages`: the browser's languages. Their order breaks ties between encodings. */
-export function olderEncodingOf(bytes: Uint8Array, languages: readonly string[]): string {
+export function guessLegacyEncoding(bytes: Uint8Array, languages: readonly string[]): string {
   const codes = languages.map((language) => language.toLowerCase().split('-')[0]!)
   const candidates = [...new Set([...codes.flatMap((code) => BY_LANGUAGE[code] ?? WESTERN), ...WESTERN])]
   const scores = candidates.map((encoding) =>

@@ -1,30 +1,30 @@
 /** Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines. */
 import { cleanLine, linesIn } from '../text/clean.ts'
-import { fitting } from '../text/graphemes.ts'
+import { truncateToFit } from '../text/graphemes.ts'
 import { readMark } from '../text/marks.ts'
 import { copiesIn, isChat, itemsOf } from '../text/pasted.ts'
 import type { ListCopy } from '../view.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
 import { listsInRows } from './exported-rows.ts'
-import { nameIn } from './file-names.ts'
-import { asLines, type Found, type FoundList } from './types.ts'
-import { formatOf, type TextFormat } from './known-format.ts'
+import { listNameFromFile } from './file-names.ts'
+import { asLines, type ImportedLine, type ImportedList } from './types.ts'
+import { detectFormat, type TextFormat } from './known-format.ts'
 import { hasBoxes, listsInMarkdown } from './markdown.ts'
 import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
 import { listsInRecords } from './records.ts'
-import { rowsOf, tableOf, withText, type Table } from './table.ts'
-import { outlineIn, withBoxes } from './task-texts.ts'
+import { rowsOf, tableOf, nonEmptyRows, type Table } from './table.ts'
+import { orgToMarkdown, convertTodoTxt } from './task-texts.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
 /** `unknown`: a machine-readable format in which no list was found. */
 export type FileContent =
-  | { readonly is: 'lines'; readonly lines: readonly Found[] }
+  | { readonly is: 'lines'; readonly lines: readonly ImportedLine[] }
   | { readonly is: 'table'; readonly table: Table }
   | { readonly is: 'unknown'; readonly format: TextFormat }
 
-type Lists = { readonly is: 'lists'; readonly lists: readonly FoundList[] }
+type Lists = { readonly is: 'lists'; readonly lists: readonly ImportedList[] }
 
 const NAME_MAX = 200
 /** Includes .xlsx, because workbook sheets arrive here as tab-separated text. */
@@ -41,13 +41,13 @@ export function contentOf(file: string, text: string): FileContent {
   const read = readText(file, text)
   if (read.is !== 'lists') return read
   const { lists } = read
-  const headingOf = (name: string): readonly Found[] =>
+  const headingOf = (name: string): readonly ImportedLine[] =>
     lists.length === 1 || name === '' ? [] : [{ text: name, done: false, heading: true }]
   return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]) }
 }
 
 /** Parses several files for import into one list. Each list found gets its name as a heading. */
-export function linesOfAll(sources: readonly { readonly file: string; readonly text: string }[]): readonly Found[] {
+export function linesOfAll(sources: readonly { readonly file: string; readonly text: string }[]): readonly ImportedLine[] {
   return sources
     .flatMap(({ file, text }) => listsIn(file, text))
     .flatMap(({ name, items }) => [{ text: name, done: false, heading: true }, ...asLines(items)])
@@ -60,7 +60,9 @@ export function listsIn(file: string, text: string): readonly ListCopy[] {
   const lists = read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely) }]
   return lists.flatMap(({ name, lines }) => {
     const items = lines.flatMap(({ heading, ...item }) => (heading ? [] : [item]))
-    return items.length === 0 && name === '' ? [] : [{ name: fitting(cleanLine(name || nameIn(file)), NAME_MAX) || IN_AND_OUT.file, items }]
+    return items.length === 0 && name === ''
+      ? []
+      : [{ name: truncateToFit(cleanLine(name || listNameFromFile(file)), NAME_MAX) || IN_AND_OUT.file, items }]
   })
 }
 
@@ -68,18 +70,18 @@ function readText(file: string, raw: string): Lists | Exclude<FileContent, { is:
   // Check for saved copies first, because their items may resemble any other format.
   const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
   if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })) }
-  const text = withBoxes(file, raw.replace(FENCE, '$1'))
-  const format = formatOf(file, text)
+  const text = convertTodoTxt(file, raw.replace(FENCE, '$1'))
+  const format = detectFormat(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null
   if (format !== null && page === null) {
     const lists = listsInFormat(format, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ heading }) => !heading))
     return lists.length === 0 ? { is: 'unknown', format } : { is: 'lists', lists }
   }
-  const outline = outlineIn(file, text)
+  const outline = orgToMarkdown(file, text)
   if (outline !== null) return { is: 'lists', lists: listsInMarkdown(outline) }
   const isTable = TABLE_NAME.test(file) || page !== null
   const isLines = !isTable && (isChat(text) || (MARKDOWN_NAME.test(file) && hasBoxes(text)))
-  const rows = page !== null ? withText(page) : isLines ? null : rowsOf(text, isTable)
+  const rows = page !== null ? nonEmptyRows(page) : isLines ? null : rowsOf(text, isTable)
   const exported = rows === null ? null : listsInRows(rows)
   if (exported !== null) return { is: 'lists', lists: exported }
   const table = rows === null ? null : tableOf(rows)
@@ -88,14 +90,14 @@ function readText(file: string, raw: string): Lists | Exclude<FileContent, { is:
   return { is: 'lists', lists: MARKDOWN_NAME.test(file) ? listsInMarkdown(text) : listsInLines(text) }
 }
 
-function listsInFormat(format: TextFormat, text: string): readonly FoundList[] {
+function listsInFormat(format: TextFormat, text: string): readonly ImportedList[] {
   if (format === 'JSON') return listsInRecords(text)
   if (format === 'iCalendar') return listsInCalendar(text)
   if (format === 'HTML') return listsInPage(text)
   return format === 'XML' ? listsInXml(text) : []
 }
 
-function listsInLines(raw: string): readonly FoundList[] {
+function listsInLines(raw: string): readonly ImportedList[] {
   const text = withoutDeletedMessages(raw)
   // The first line is the list's name if only the other lines have checkboxes, or if it ends in a colon and only they have list markers.
   const [first = '', ...others] = linesIn(text)
@@ -110,7 +112,6 @@ function listsInLines(raw: string): readonly FoundList[] {
   if (!isNamed) return [{ name: '', lines: items }]
   return [{ name: first.replace(/[:：]$/, ''), lines: items.map((line, at) => ({ ...line, heading: at === 0 })) }]
 }
-
 
 /**
  * Placeholders for deleted messages in an exported chat. WhatsApp on Android writes them in the phone's language, after the time and

@@ -4,8 +4,8 @@
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
-import { namesTicks, TICKED } from '../text/tick-words.ts'
-import { asLines, inOrder, type FoundList, type Task } from './types.ts'
+import { isDoneHeader, DONE_VALUE } from '../text/tick-words.ts'
+import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
@@ -26,7 +26,7 @@ const SUBTASKS = ['subtasks', 'checklistitems', 'checklist', 'steps', 'children'
 const WRAPPERS = ['data', 'models', 'attributes']
 
 /** The lists in a JSON text. Returns none if the JSON is invalid. */
-export function listsInRecords(json: string): readonly FoundList[] {
+export function listsInRecords(json: string): readonly ImportedList[] {
   try {
     const value = JSON.parse(json) as unknown
     if (Array.isArray(value)) return listsInArray(value)
@@ -49,7 +49,7 @@ export function fieldsOf(value: unknown): Fields {
   return new Map([...WRAPPERS.flatMap((name) => [...fieldsOf(fields.get(name))]), ...fields])
 }
 
-function listsOf(fields: Fields): readonly FoundList[] {
+function listsOf(fields: Fields): readonly ImportedList[] {
   const [name, texts] = [cleanLine(textField(fields, NAME)), textsIn(fields)]
   const [lists, tasks] = [arrayField(fields, LISTS), arrayField(fields, TASKS)]
   if (isDeleted(fields)) return []
@@ -66,7 +66,7 @@ function textsIn(fields: Fields): readonly string[] | null {
 }
 
 /** Reads an array that may mix lists and tasks. `name` names the list formed by the loose tasks. */
-function listsInArray(values: readonly unknown[], name = ''): readonly FoundList[] {
+function listsInArray(values: readonly unknown[], name = ''): readonly ImportedList[] {
   const all = values.map((value) => (typeof value === 'string' ? new Map([['text', value]]) : fieldsOf(value)))
   const hasState = (fields: Fields): boolean => statesIn(fields).length > 0
   const lists = all.filter((fields) => isList(fields) && !hasState(fields))
@@ -80,7 +80,7 @@ const isList = (fields: Fields): boolean =>
   arrayField(fields, TASKS) !== null || textsIn(fields) !== null || /^tasks#task(?:s|List)$/.test(String(fields.get('kind')))
 
 /** Groups tasks by their optional list name field. */
-export function byListName(records: readonly Fields[]): readonly FoundList[] {
+export function byListName(records: readonly Fields[]): readonly ImportedList[] {
   const nameOf = (fields: Fields): string => idField(fields, ['listname', 'list'])
   const names = new Set(records.map(nameOf).filter((name) => name !== ''))
   return byList(
@@ -90,7 +90,7 @@ export function byListName(records: readonly Fields[]): readonly FoundList[] {
 }
 
 /** Joins tasks to lists by id, for exports that store them in separate arrays. */
-function byList(lists: readonly Fields[], records: readonly Fields[]): readonly FoundList[] {
+function byList(lists: readonly Fields[], records: readonly Fields[]): readonly ImportedList[] {
   const tasksByList = new Map<string, Task[]>([['', []], ...lists.map((list): [string, Task[]] => [idField(list, ID), []])])
   const listOf = new Map<string, string>()
   for (const task of inOrder(records.flatMap(tasksOf))) {
@@ -109,7 +109,9 @@ function separateSubtasks(fields: Fields): readonly Fields[] {
     (arrayField(within, [name]) ?? []).map(fieldsOf).toSorted((a, b) => Number(idField(a, POSITION)) - Number(idField(b, POSITION)))
   // Positions are per checklist, so subtasks are sorted here and their position is cleared.
   const withParent = (parent: unknown, part: Fields): Fields => new Map([...part, ['parent', parent], ['id', ''], ['pos', '']])
-  const deletedIds = new Set((arrayField(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isDeleted(task) ? [idField(task, ID)] : [])))
+  const deletedIds = new Set(
+    (arrayField(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isDeleted(task) ? [idField(task, ID)] : [])),
+  )
   return [
     ...all('subtasks').map((part) => withParent(part.get('taskid'), part)),
     ...all('checklists').flatMap((checklist) => all('checkitems', checklist).map((part) => withParent(checklist.get('idcard'), part))),
@@ -128,7 +130,7 @@ function tasksOf(fields: Fields): readonly Task[] {
     place: place === '' ? null : Number.isNaN(Number(place)) ? place : Number(place),
     text,
     // TickTick uses status 2 for completed tasks.
-    done: statesIn(fields).some((state) => TICKED.test(state)) || Number(fields.get('status')) === 2,
+    done: statesIn(fields).some((state) => DONE_VALUE.test(state)) || Number(fields.get('status')) === 2,
     repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
   }
   const steps = (arrayField(fields, SUBTASKS) ?? []).flatMap((step) => tasksOf(fieldsOf(step)))
@@ -137,12 +139,13 @@ function tasksOf(fields: Fields): readonly Task[] {
 
 /** The values of all fields that may hold a done state. Trello's is `duecomplete`. */
 function statesIn(fields: Fields): readonly string[] {
-  return [...fields].flatMap(([name, state]) => (namesTicks(name) || name === 'duecomplete' ? [String(state)] : []))
+  return [...fields].flatMap(([name, state]) => (isDoneHeader(name) || name === 'duecomplete' ? [String(state)] : []))
 }
 
 /** TickTick uses status -1 for abandoned tasks. */
 const isDeleted = (fields: Fields): boolean =>
-  DELETED.some((name) => /^(?:true|yes)$/i.test(String(fields.get(name)))) || /^(?:deleted|cancell?ed|-1)$/i.test(String(fields.get('status')))
+  DELETED.some((name) => /^(?:true|yes)$/i.test(String(fields.get(name)))) ||
+  /^(?:deleted|cancell?ed|-1)$/i.test(String(fields.get('status')))
 
 /** The first of the named fields that is set, as a string, so that numeric and string ids compare equal. */
 function idField(fields: Fields, names: readonly string[]): string {

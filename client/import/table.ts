@@ -1,9 +1,9 @@
 /** Parses CSV and similar tables, and guesses which column holds the items and which their done state. */
 import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
-import { DONE_COLUMN, namesTicks, OPEN, OPEN_STATE, TICKED, ticksIn } from '../text/tick-words.ts'
+import { DONE_COLUMN, isDoneHeader, OPEN_VALUE, OPEN_STATE, DONE_VALUE, donePatternFor } from '../text/tick-words.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
-import type { Found } from './types.ts'
+import type { ImportedLine } from './types.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
@@ -16,7 +16,7 @@ export interface Table {
   readonly boxes: readonly string[]
   readonly likelyBoxes: number | null
   /** The non-empty lines of a column. `boxes`: an index into `boxes`, or null for no done column. */
-  readonly linesOf: (column: number, boxes?: number | null) => readonly Found[]
+  readonly linesOf: (column: number, boxes?: number | null) => readonly ImportedLine[]
 }
 
 /** Excel declares the separator in the first line of some files. */
@@ -48,12 +48,13 @@ const NO_SEPARATOR = '\u001f'
 export function rowsOf(text: string, isTableFile: boolean): readonly (readonly string[])[] | null {
   const [, declared] = SEPARATOR_HINT.exec(text) ?? []
   const body = (declared === undefined ? text : text.replace(SEPARATOR_HINT, '')).replaceAll(/\r\n?/g, '\n')
-  const separator = declared ?? detectSeparator(body, isTableFile || hasHeader(body) ? SEPARATORS : ['\t']) ?? (isTableFile ? NO_SEPARATOR : null)
+  const separator =
+    declared ?? detectSeparator(body, isTableFile || hasHeader(body) ? SEPARATORS : ['\t']) ?? (isTableFile ? NO_SEPARATOR : null)
   if (separator === null || (separator === '\t' && !isTableFile && isIndented(body))) return null
-  return withText(parseRows(body, separator))
+  return nonEmptyRows(parseRows(body, separator))
 }
 
-export function withText(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
+export function nonEmptyRows(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
   return rows.map((row) => row.map((cell) => clean(cell))).filter((row) => row.some((cell) => cell !== '' && !RULE.test(cell)))
 }
 
@@ -111,7 +112,7 @@ export function tableOf(rows: readonly (readonly string[])[]): Table | null {
   const label = (column: number): string => name(column) || IN_AND_OUT.columnNumber(column + 1)
   const all = Array.from({ length: width }, (_, column) => column).filter((column) => cells(column).length > 0)
   const boxes = all.filter((column) => canBeDoneColumn(name(column), cells(column)))
-  const tickOf = new Map(boxes.map((column) => [column, ticksIn(name(column), cells(column))]))
+  const tickOf = new Map(boxes.map((column) => [column, donePatternFor(name(column), cells(column))]))
   const isTicked = (column: number, cell = ''): boolean => tickOf.get(column)!.test(cell)
   const doneColumns = boxes.filter((column) => isLikelyDoneColumn(name(column), cells(column)))
   const done = doneColumns.find((column) => cells(column).some((cell) => isTicked(column, cell))) ?? doneColumns[0] ?? null
@@ -145,7 +146,7 @@ function findHeader(rows: readonly (readonly string[])[]): number {
   // A word such as "Done" is a value, not a header, if its column repeats it or contains its opposite.
   const isState = (cell: string, column: number): boolean =>
     rows.filter((row) => row[column]?.toLowerCase() === cell.toLowerCase()).length > 1 ||
-    (TICKED.test(cell) && rows.some((row) => OPEN_STATE.test(row[column] ?? '')))
+    (DONE_VALUE.test(cell) && rows.some((row) => OPEN_STATE.test(row[column] ?? '')))
   const isNamed = (row: readonly string[]): boolean =>
     row.length > 1 && row.some((cell, column) => ITEM_COLUMN.test(cell) || (DONE_COLUMN.test(cell) && !isState(cell, column)))
   // A row of column group names may precede the header.
@@ -162,14 +163,14 @@ function findHeader(rows: readonly (readonly string[])[]): number {
   return differs ? wide : -1
 }
 
-const isBox = (cell: string): boolean => TICKED.test(cell) || OPEN.test(cell)
+const isBox = (cell: string): boolean => DONE_VALUE.test(cell) || OPEN_VALUE.test(cell)
 
 /**
  * Whether a column could hold the done state. A status column may also contain other states. Dates count as done only under a matching
  * header.
  */
 function canBeDoneColumn(name: string, cells: readonly string[]): boolean {
-  if (!namesTicks(name)) return cells.every((cell) => isBox(cell) && !/\d./.test(cell))
+  if (!isDoneHeader(name)) return cells.every((cell) => isBox(cell) && !/\d./.test(cell))
   // Tolerate one other number in the last row: it may be a total.
   return (
     cells.some(isBox) && !cells.some((cell, at) => NUMBER.test(cell) && !isBox(cell) && (at < cells.length - 1 || NUMBER.test(cells[0]!)))
@@ -178,5 +179,5 @@ function canBeDoneColumn(name: string, cells: readonly string[]): boolean {
 
 /** Whether to use a candidate done column by default. Its header must say so; without a header, 0 and 1 are taken as amounts. */
 function isLikelyDoneColumn(name: string, cells: readonly string[]): boolean {
-  return name === '' ? cells.every((cell) => !/[\d-]/.test(cell)) : namesTicks(name)
+  return name === '' ? cells.every((cell) => !/[\d-]/.test(cell)) : isDoneHeader(name)
 }

@@ -6,7 +6,7 @@ const TODO_SUFFIX = /(?:\s(?:[+@]\S+|[a-z][\w-]*:[^\s/]\S*))+\s*$/i
 const TODO_SIGNATURE = /^(?:x |\([A-Z]\) )\d{4}-\d\d-\d\d /m
 
 /** Converts todo.txt lines to checkbox lines. Any other text is returned unchanged. */
-export function withBoxes(file: string, text: string): string {
+export function convertTodoTxt(file: string, text: string): string {
   const isNamed = /^(?:todo|done)\.txt$/i.test(file) && /^(?:x |\([A-Z]\) )/m.test(text)
   if (!isNamed && !TODO_SIGNATURE.test(text)) return text
   return text
@@ -26,7 +26,7 @@ const CANCELLED = /^CANCELL?ED$/
 const STATE = /^(?:TODO|DONE|NEXT|WAITING|STARTED|DOING|HOLD|LATER)$/
 
 /** Converts an Org outline to Markdown. Null if the text is not Org. */
-export function outlineIn(file: string, text: string): string | null {
+export function orgToMarkdown(file: string, text: string): string | null {
   if (!/\.org$/i.test(file) && !TASK.test(text)) return null
   const lines = withoutDrawers(text.split(/\r?\n/))
   const hasTasks = TASK.test(text) || lines.some((line) => ENTRY.test(line))

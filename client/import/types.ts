@@ -2,14 +2,14 @@
 import type { NewItem } from '../view.ts'
 
 /** A line that may become an item. `heading`: it names a list, column or table, so it is excluded by default. */
-export interface Found extends NewItem {
+export interface ImportedLine extends NewItem {
   readonly heading: boolean
 }
 
 /** `name` is empty if the source has none. */
-export interface FoundList {
+export interface ImportedList {
   readonly name: string
-  readonly lines: readonly Found[]
+  readonly lines: readonly ImportedLine[]
 }
 
 /** A task exported by another app. A missing id is the empty string. */
@@ -23,7 +23,7 @@ export interface Task extends NewItem {
   readonly repeats: boolean
 }
 
-export function asLines(items: readonly NewItem[]): readonly Found[] {
+export function asLines(items: readonly NewItem[]): readonly ImportedLine[] {
   return items.map(({ text, done }) => ({ text, done, heading: false }))
 }
 

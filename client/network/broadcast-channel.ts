@@ -1,6 +1,6 @@
 /** Connects the tabs of one browser without a network. Only this file uses BroadcastChannel. */
 import type { TabId } from '../../shared/host/ports.ts'
-import type { LocalChannel, NearEvents } from '../../shared/mesh/types.ts'
+import type { LocalChannel, LocalChannelEvents } from '../../shared/mesh/types.ts'
 
 /** A message with `piece` carries a frame fragment. One without is a presence probe, or the reply to one if `isAnswer` is set. */
 interface ChannelMessage {
@@ -11,7 +11,7 @@ interface ChannelMessage {
   readonly piece: Uint8Array | null
 }
 
-export function openNear(room: string, tab: TabId, events: NearEvents): LocalChannel {
+export function openLocalChannel(room: string, tab: TabId, events: LocalChannelEvents): LocalChannel {
   const channel = new BroadcastChannel(`flotilla:room:${room}`)
   const post = (message: Omit<ChannelMessage, 'from'>): void => {
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel reaches its own origin only
@@ -25,7 +25,7 @@ export function openNear(room: string, tab: TabId, events: NearEvents): LocalCha
     return events.here(message.from)
   })
   return {
-    call: (to) => post({ to, isAnswer: false, piece: null }),
+    probe: (to) => post({ to, isAnswer: false, piece: null }),
     send: (to, piece) => post({ to, isAnswer: false, piece }),
     close: () => channel.close(),
   }
@@ -36,5 +36,7 @@ function parseMessage(value: unknown): ChannelMessage | null {
   if (typeof value !== 'object' || value === null) return null
   const { from, to, isAnswer, piece } = value as Readonly<Record<string, unknown>>
   const hasAddresses = typeof from === 'string' && (to === null || typeof to === 'string')
-  return hasAddresses && typeof isAnswer === 'boolean' && (piece === null || piece instanceof Uint8Array) ? { from, to, isAnswer, piece } : null
+  return hasAddresses && typeof isAnswer === 'boolean' && (piece === null || piece instanceof Uint8Array)
+    ? { from, to, isAnswer, piece }
+    : null
 }

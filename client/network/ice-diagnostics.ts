@@ -12,7 +12,7 @@ export type IceProblem =
   /** `udp`: the STUN server does not answer. `turn-away`: the TURN server does not answer, or refuses without a reason. */
   | { readonly is: 'udp' | 'turn-refused' | 'turn-away'; readonly server: string }
 
-export interface Gathered {
+export interface IceGatheringResult {
   /** ICE candidates in SDP format. */
   readonly candidates: readonly string[]
   readonly errors: readonly { readonly code: number; readonly url: string }[]
@@ -26,7 +26,7 @@ const DIAGNOSE_INTERVAL: Millis = 60_000
 /** The range of STUN error codes that are refusals. Code 701 means that the server did not answer. */
 const REFUSED = { from: 400, below: 700 } as const
 
-export class Obstacles {
+export class IceDiagnostics {
   readonly #clock: Clock
   readonly #onChange: () => void
   #last: IceProblem | null = null
@@ -41,13 +41,13 @@ export class Obstacles {
    * Returns the latest diagnosis and starts a new one at most once a minute. Call it while a peer has no direct connection. `onChange`
    * fires when the result may have changed.
    */
-  look(ice: readonly IceServer[]): IceProblem | null {
+  diagnose(ice: readonly IceServer[]): IceProblem | null {
     const now = this.#clock.now()
     if (now - this.#diagnosedAt >= DIAGNOSE_INTERVAL) {
       this.#diagnosedAt = now
       gather(ice, this.#clock).then(
         (gathered) => {
-          this.#last = obstacleIn(gathered, ice)
+          this.#last = findIceProblem(gathered, ice)
           this.#onChange()
         },
         () => {}, // Keep the previous diagnosis if gathering fails.
@@ -57,7 +57,7 @@ export class Obstacles {
   }
 }
 
-export function obstacleIn({ candidates, errors, isOver }: Gathered, ice: readonly IceServer[]): IceProblem | null {
+export function findIceProblem({ candidates, errors, isOver }: IceGatheringResult, ice: readonly IceServer[]): IceProblem | null {
   const urls = ice.flatMap((server) => server.urls)
   const turn = urls.find(isTurn)
   const stun = urls.find((url) => !isTurn(url) && !isLocalhost(url))
@@ -77,7 +77,7 @@ const isTurn = (url: string): boolean => /^turns?:/.test(url)
 const isLocalhost = (url: string): boolean => /^stuns?:(?:localhost|127\.|\[::1\])/.test(url)
 const hostOf = (url: string): string => url.replace(/^\w+:/, '').replace(/\?.*$/, '')
 
-async function gather(ice: readonly IceServer[], clock: Clock): Promise<Gathered> {
+async function gather(ice: readonly IceServer[], clock: Clock): Promise<IceGatheringResult> {
   const candidates: string[] = []
   const errors: { readonly code: number; readonly url: string }[] = []
   const connection = new RTCPeerConnection({ iceServers: ice.map((server) => ({ ...server, urls: [...server.urls] })) })

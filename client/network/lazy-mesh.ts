@@ -8,14 +8,14 @@ import type { ListKeys } from '../../shared/wire/keys.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import type { OpenMeshOptions } from './open-mesh.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
-import { mintTab } from '../../shared/mesh/tab-id.ts'
+import { generateTabId } from '../../shared/mesh/tab-id.ts'
 import { retryDelay } from '../../shared/mesh/backoff.ts'
 import type { PeerPath } from '../../shared/mesh/types.ts'
 
 export type OpenMesh = (options: OpenMeshOptions) => Promise<Mesh>
 
 /** Opens the page's mesh, and retries connections at once when the browser comes back online or the page becomes visible. */
-export function openMeshLater(options: OpenMeshOptions, open: OpenMesh): LazyMesh {
+export function openLazyMesh(options: OpenMeshOptions, open: OpenMesh): LazyMesh {
   const listeners = new AbortController()
   const mesh = new LazyMesh(
     () => open(options),
@@ -68,8 +68,8 @@ export class LazyMesh implements Transport {
   keep(request: KeepRequest): Promise<SignalingRefusal | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
   }
-  wayTo(tab: TabId): PeerPath {
-    return this.#mesh?.wayTo(tab) ?? 'straight'
+  pathTo(tab: TabId): PeerPath {
+    return this.#mesh?.pathTo(tab) ?? 'straight'
   }
   get reach(): Reach {
     return this.#mesh?.reach ?? 'linked'
@@ -150,11 +150,11 @@ export class LazyMesh implements Transport {
 
 /** Generates this page's tab id for a signaling room. */
 export function newTab({ signalKey }: ListKeys): TabId {
-  return mintTab(signalKey, crypto.getRandomValues(new Uint8Array(12)))
+  return generateTabId(signalKey, crypto.getRandomValues(new Uint8Array(12)))
 }
 
 /** Some browsers are built without WebRTC, and in others a privacy setting disables it. */
-export function canLink(): boolean {
+export function supportsWebRtc(): boolean {
   // simple-peer accepts both names.
   return ['RTCPeerConnection', 'webkitRTCPeerConnection'].some((name) => typeof Reflect.get(globalThis, name) === 'function')
 }

@@ -1,7 +1,7 @@
 /** Loads the mesh code on demand. */
 import type { OpenMesh } from './lazy-mesh.ts'
 
-export const openLoaded: OpenMesh = async (options) => (await importWithRetry(() => import('./open-mesh.ts'))).openMesh(options)
+export const loadAndOpenMesh: OpenMesh = async (options) => (await importWithRetry(() => import('./open-mesh.ts'))).openMesh(options)
 
 /**
  * Firefox before 155 caches a failed dynamic import and never requests the file again. This retries with a cache-busting parameter, taking

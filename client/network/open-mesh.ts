@@ -1,12 +1,12 @@
 /** Builds the page's mesh: WebRTC connections through simple-peer, with signaling over socket.io. */
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
-import { mintSecret } from '../../shared/wire/share-link.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
 import { openChannel } from './webrtc-channel.ts'
-import { introduce } from '../../shared/adapters/signaling-client.ts'
+import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
 import { keyedMesh } from '../../shared/mesh/secure-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
-import { openNear } from './broadcast-channel.ts'
+import { openLocalChannel } from './broadcast-channel.ts'
 
 export interface OpenMeshOptions {
   /** New for each page load (`newTab`). */
@@ -22,15 +22,15 @@ export interface OpenMeshOptions {
 
 /** Calls `keyedMesh` with the browser's adapters. */
 export function openMesh({ tab, keys, clock, admits, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions): Mesh {
-  const request = { room: keys.room, tab, token: mintSecret(crypto.getRandomValues(new Uint8Array(16))) }
+  const request = { room: keys.room, tab, token: createSecret(crypto.getRandomValues(new Uint8Array(16))) }
   return keyedMesh({
     tab,
     keys,
     clock,
     admits,
-    openNear: 'BroadcastChannel' in globalThis ? (events) => openNear(keys.room, tab, events) : null,
+    openLocalChannel: 'BroadcastChannel' in globalThis ? (events) => openLocalChannel(keys.room, tab, events) : null,
     openChannel,
-    introduce: (events) => introduce({ url: signalingUrl, request, clock }, events),
+    openSignaling: (events) => connectSignaling({ url: signalingUrl, request, clock }, events),
   })
 }
 

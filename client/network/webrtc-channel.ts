@@ -45,7 +45,8 @@ export function openChannel({ initiator, ice }: Options, events: ChannelEvents):
 
   return {
     capacity: DIRECT_CAPACITY,
-    send: (frame, mayBeLost = false) => (mayBeLost && sendUnreliable(frame)) || (attempt(() => peer.send(frame)) && channel?.readyState === 'open'),
+    send: (frame, mayBeLost = false) =>
+      (mayBeLost && sendUnreliable(frame)) || (attempt(() => peer.send(frame)) && channel?.readyState === 'open'),
     buffered: () => channel?.bufferedAmount ?? 0,
     signal: (signal) => void attempt(() => peer.signal(signal)),
     isConnected: () => iceState === 'connected' || iceState === 'completed',

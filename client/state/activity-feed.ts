@@ -4,7 +4,7 @@ import type { ItemId, ActivityEntry, Person } from '../view.ts'
 
 const MAX_ENTRIES = 50
 
-export class NewsOfOthers {
+export class ActivityFeed {
   #all: readonly ActivityEntry[] = []
   #count = 0
 
@@ -25,7 +25,6 @@ export class NewsOfOthers {
     this.#all = [...this.#all, { number: ++this.#count, by, did, item, what }].slice(-MAX_ENTRIES)
   }
 }
-
 
 /** The feed's verb for a command. Null for commands that the feed omits. */
 function verbOf(command: Command): ActivityEntry['did'] | null {

@@ -1,5 +1,5 @@
 /** The state of the cluster as the page shows it. */
-import { companyOf, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
@@ -24,9 +24,9 @@ export function statusIn({ client: { status }, faults }: Pick<Open, 'client' | '
   return { ...status, peers, majority: 2 * status.voters.filter((node) => reachable.has(node)).length > status.voters.length }
 }
 
-export function fleetOf(open: Open, status: Status, people: People, me: Known): ClusterView {
+export function clusterViewOf(open: Open, status: Status, people: People, me: Known): ClusterView {
   const { tab, voters, learners, leader, hosted } = status
-  const connected = companyOf(open.client)
+  const connected = connectedTabsOf(open.client)
   const { boats } = people
   const inCluster = connected.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
   const linked = [...hosted, ...connected.tabs.flatMap(({ nodes }) => nodes)]

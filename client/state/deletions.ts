@@ -39,7 +39,7 @@ export class Deletions {
   }
 
   /** Submits an undo or redo step. `list` must always reflect the commands submitted so far. */
-  carryOut(step: readonly Command[], list: List, submit: Submit): void {
+  submitStep(step: readonly Command[], list: List, submit: Submit): void {
     const forgotten = new Set(
       step.flatMap((command) => (command.type === 'restore' && this.#isForgotten(command.id, list) ? command.id : [])),
     )
@@ -48,7 +48,7 @@ export class Deletions {
   }
 
   /** Whether the list stays within LIMITS.items after this step restores its items. */
-  hasRoom(step: readonly Command[], list: List): boolean {
+  fitsLimit(step: readonly Command[], list: List): boolean {
     const isHere = (id: ItemId): boolean => list.order.find(this.#newest(id))?.deleted === false
     const back = step.filter((command) => command.type === 'restore' && !isHere(command.id)).length
     const gone = step.filter((command) => command.type === 'delete' && isHere(command.id)).length

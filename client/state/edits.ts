@@ -2,7 +2,7 @@
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { ListReplica } from '../../shared/list-client/list-replica.ts'
-import { underWay } from '../../shared/list-client/pending-commands.ts'
+import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
 import type { Back, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
@@ -11,11 +11,11 @@ import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/encode-command.ts'
-import type { Item, NewItem, Person, EditRefusal, Returned, Saw, Toast, ToastId, Action } from '../view.ts'
+import type { Item, NewItem, Person, EditRefusal, ReturnedText, EditBase, Toast, ToastId, Action } from '../view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
-import { Refusals, shown } from './refused-edits.ts'
+import { Refusals, visibleRefusal } from './refused-edits.ts'
 
 /** The most steps that can be undone. */
 const UNDO_MAX = 200
@@ -29,7 +29,7 @@ const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken',
 /** One undo step: commands in the order in which to submit them. */
 interface UndoStep {
   readonly commands: readonly Command[]
-  readonly words: string
+  readonly label: string
   readonly toast: ToastId | null
   /** The text of the field into which these items were pasted. */
   readonly stood?: string | null
@@ -56,7 +56,7 @@ export class Edits {
   #nextToast: ToastId = 1
   /** The item that was added last. */
   #added: ItemId | null = null
-  returned: readonly Returned[] = []
+  returned: readonly ReturnedText[] = []
   #overlay: { readonly of: ListReplica; readonly key: string; readonly value: OptimisticList; readonly own: readonly OwnEdit[] } | null =
     null
 
@@ -68,7 +68,7 @@ export class Edits {
   }
 
   get toasts(): readonly Toast[] {
-    if (this.#toasts.some((toast) => toast.is === 'deleted' && this.#isRestored(toast.id))) this.outdate('deleted')
+    if (this.#toasts.some((toast) => toast.is === 'deleted' && this.#isRestored(toast.id))) this.removeToasts('deleted')
     return this.#toasts
   }
 
@@ -77,19 +77,19 @@ export class Edits {
   }
 
   get canUndo(): string | null {
-    return this.#undo.at(-1)?.words ?? null
+    return this.#undo.at(-1)?.label ?? null
   }
 
   get canRedo(): string | null {
-    return this.#redo.at(-1)?.words ?? null
+    return this.#redo.at(-1)?.label ?? null
   }
 
   /** The agreed list with this page's pending commands applied, and the items that those commands affect. Memoized. */
-  look(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
+  view(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
     const { replica, proposals } = this.#client
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
     if (this.#overlay?.key !== key || this.#overlay.of !== replica) {
-      const pending = underWay(this.#client)
+      const pending = pendingCommands(this.#client)
       const own = pending.flatMap(({ command, id, pending: one }) => {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
@@ -103,7 +103,7 @@ export class Edits {
    * `stood` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
    */
   add(after: ItemId | null, items: readonly NewItem[], stood: string | null = null, follows = false): void {
-    const isThere = follows && this.look().overlay.list.order.find(this.#added ?? '') !== null
+    const isThere = follows && this.view().overlay.list.order.find(this.#added ?? '') !== null
     const inverses = this.#submitSequence((submit) => (this.#added = addAll(submit, isThere ? this.#added : after, items)))
     const toast = items.length > (stood === null ? BULK_ADD_THRESHOLD : 1) ? this.toast({ is: 'added', count: items.length }) : null
     this.#pushUndo(inverses, 'add', toast, { stood })
@@ -112,7 +112,7 @@ export class Edits {
   /**
    * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the user split one line.
    */
-  paste(id: ItemId, { revision, was }: Saw, [first, ...more]: readonly NewItem[], isSplit = false): void {
+  paste(id: ItemId, { revision, was }: EditBase, [first, ...more]: readonly NewItem[], isSplit = false): void {
     if (first === undefined) return
     const inverses = this.#submitSequence((submit, list) => {
       // A split has no new text, so it must not overwrite what others wrote.
@@ -134,21 +134,21 @@ export class Edits {
   }
 
   do(command: Command, label: string): void {
-    const { back } = this.#submit(command, this.look().overlay.list)
+    const { back } = this.#submit(command, this.view().overlay.list)
     this.#pushUndo(back === null ? [] : [back], label, null)
   }
 
   /** `was`: the text that the user saw, if it may differ from the list's. */
   delete(id: ItemId, was?: string): void {
-    const item = this.look().overlay.items.find((one) => one.id === id)
+    const item = this.view().overlay.items.find((one) => one.id === id)
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
-    const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.look().overlay.list)
+    const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.view().overlay.list)
     if (back !== null) this.#pushUndo([back], 'delete', this.toast({ is: 'deleted', text }))
   }
 
   allDone(what: 'untick-done' | 'delete-done'): void {
-    const done = this.look().overlay.items.filter((item) => item.done)
+    const done = this.view().overlay.items.filter((item) => item.done)
     if (done.length === 0) return
     const isDeleted = what === 'delete-done'
     const inverses = this.#submitSequence((submit, list) => {
@@ -174,16 +174,16 @@ export class Edits {
 
   /** Applies commands that adopt the values of another copy of the list. Edits are rebased on the item's current revision. */
   use(commands: readonly Command[]): void {
-    const { order } = this.look().overlay.list
+    const { order } = this.view().overlay.list
     const newest = commands.map((command) => {
       const there = command.type === 'edit' ? order.find(command.id) : null
       return there === null || command.type !== 'edit' ? command : { ...command, revision: there.item.revision, was: there.item.text }
     })
-    this.together(newest)
+    this.submitAsOneStep(newest)
   }
 
   /** Submits several commands as one step for Undo. */
-  together(commands: readonly Command[], toast: ToastId | null = null): void {
+  submitAsOneStep(commands: readonly Command[], toast: ToastId | null = null): void {
     const inverses = this.#submitSequence((submit) => commands.forEach(submit))
     this.#pushUndo(inverses, 'edit', toast)
   }
@@ -194,7 +194,7 @@ export class Edits {
     if (refused === undefined) return
     this.#refused.delete(id)
     const { text } = refused.item
-    const there = this.look().overlay.items.find((item) => item.id === id)
+    const there = this.view().overlay.items.find((item) => item.id === id)
     if (there === undefined) this.add(refused.after, [{ text, done: false }])
     else this.do({ type: 'edit', id, revision: there.revision, was: there.text, text }, 'edit')
   }
@@ -221,7 +221,7 @@ export class Edits {
   }
 
   /** Removes toasts that are no longer true. */
-  outdate(...kinds: readonly Toast['is'][]): void {
+  removeToasts(...kinds: readonly Toast['is'][]): void {
     if (this.#toasts.some(({ is }) => kinds.includes(is))) this.#toasts = this.#toasts.filter(({ is }) => !kinds.includes(is))
   }
 
@@ -231,11 +231,11 @@ export class Edits {
   }
 
   /** Handles the result of one of this page's commands. Refused text stays on the page until the user dismisses it. */
-  settled({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
+  handleResult({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
     if (result.ok) return
     const command = this.#client.replica.readOwn(bytes)
     if (command === null) return
-    const why = shown(result.reason)
+    const why = visibleRefusal(result.reason)
     const id = commandId(session, seq)
     // Below level 5 the sender skips a command whose condition fails.
     const isOutdated = result.reason === 'changed' || (result.reason === 'skipped' && command.if !== undefined)
@@ -261,7 +261,7 @@ export class Edits {
   /** True if the item that this `deleted` toast is about has been restored. */
   #isRestored(toast: ToastId): boolean {
     const deleted = this.#undo.find((step) => step.toast === toast)?.commands[0]
-    return deleted?.type === 'restore' && this.look().overlay.items.some(({ id }) => id === deleted.id)
+    return deleted?.type === 'restore' && this.view().overlay.items.some(({ id }) => id === deleted.id)
   }
 
   /** Adds a command with an unknown outcome to the single `unsure` toast. */
@@ -291,7 +291,7 @@ export class Edits {
   #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
     // Each command needs the list as the previous ones leave it. Calling `view` for each would recompute thousands of items thousands of
     // times.
-    const list = this.look().overlay.list.clone()
+    const list = this.view().overlay.list.clone()
     const inverses: Command[] = []
     let isBroken = false
     build((wanted) => {
@@ -326,8 +326,8 @@ export class Edits {
 
   #pushUndo(commands: readonly Command[], label: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
     if (commands.length === 0) return
-    this.outdate('nothing-to-undo')
-    this.#undo.push({ commands, words: label, toast, ...more })
+    this.removeToasts('nothing-to-undo')
+    this.#undo.push({ commands, label, toast, ...more })
     if (this.#undo.length > UNDO_MAX) this.#undo.shift()
     this.#redo = []
   }
@@ -338,14 +338,14 @@ export class Edits {
   #revertStep(from: UndoStep[], at: number, to: UndoStep[]): boolean | null {
     const step = from[at]
     if (step === undefined) return null
-    const { words: label, stood = null, rows = [] } = step
+    const { label, stood = null, rows = [] } = step
     const applied = step.commands.filter((command) => !('back' in command && this.#unapplied.has(command.back?.from ?? '')))
     const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
-    if (!this.#deletions.hasRoom(commands, this.look().overlay.list)) return false
+    if (!this.#deletions.fitsLimit(commands, this.view().overlay.list)) return false
     from.splice(at, 1)
     if (commands.length === 0) return null
-    const inverses = this.#submitSequence((submit, list) => this.#deletions.carryOut(commands, list, submit), rows)
-    to.push({ commands: inverses, words: label, toast: null, rows })
+    const inverses = this.#submitSequence((submit, list) => this.#deletions.submitStep(commands, list, submit), rows)
+    to.push({ commands: inverses, label, toast: null, rows })
     if (stood !== null)
       this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: stood }].slice(-UNDO_MAX)
     return true

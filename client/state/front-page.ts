@@ -1,17 +1,17 @@
 /** Builds the front page's summaries of the lists stored in this browser. */
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
-import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
+import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { Lists } from './list-api.ts'
 import { peopleElsewhere } from './people.ts'
 import { flagOf } from '../flags.ts'
 import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
-import { calledBy } from '../i18n/default-names.ts'
+import { displayName } from '../i18n/default-names.ts'
 
 export function personOf({ id, name }: Known): Person {
   const flag = flagOf(id)
-  return { id, flag, name: calledBy(name, flag) }
+  return { id, flag, name: displayName(name, flag) }
 }
 
 /** The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. */
@@ -20,7 +20,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
   return Promise.all(
     lists.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members }): Promise<ListSummary> => {
-      const nodes = nodesThatAre(['usable'], await registry.nodes(room)).filter(({ node }) => held.has(nodeLock(node)))
+      const nodes = nodesInState(['usable'], await registry.nodes(room)).filter(({ node }) => held.has(nodeLock(node)))
       const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
       return {
         id: room,
@@ -51,7 +51,7 @@ export const EMPTY_FRONT: FrontScreen = {
   copyOf: () => Promise.resolve(null),
 }
 
-export function whyNotFounded(created: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
+export function creationProblem(created: Awaited<ReturnType<Lists['createList']>>): FrontProblem | null {
   if (created.ok) return null
   if (created.error.type !== 'guest') return 'no-room'
   // In a secure context, a tab is a guest only if a browser setting blocks storage.

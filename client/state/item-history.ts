@@ -2,7 +2,7 @@
 import type { Command, CommandId } from '../../shared/list/commands.ts'
 import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
 import type { ListHistory } from '../../shared/list/history.ts'
-import type { ItemDeed, ItemHistory, Millis, Person, ItemId, View } from '../view.ts'
+import type { ItemEvent, ItemHistory, Millis, Person, ItemId, View } from '../view.ts'
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { People } from './people.ts'
 import { ownerSession } from './overwritten-text.ts'
@@ -21,7 +21,7 @@ const CHANGES = {
 export function historyOf(slot: Slot, past: ListHistory, personOf: (command: CommandId) => Person | null): ItemHistory {
   const { id, revision, text: now } = slot.item
   const known = past.of(id)
-  const deeds: ItemDeed[] = []
+  const deeds: ItemEvent[] = []
   let text = now
   for (const { did, by, at, was } of known.toReversed()) {
     // Skip an edit that was changed back to the same text.
@@ -42,7 +42,7 @@ export function historyOf(slot: Slot, past: ListHistory, personOf: (command: Com
 }
 
 /** The commands that give an item an earlier text again, and restore it if it is deleted. */
-export function bringingBack({ item, deleted }: Slot, text: string): readonly Command[] {
+export function restoreTextCommands({ item, deleted }: Slot, text: string): readonly Command[] {
   const { id, revision, text: was } = item
   const edit = { type: 'edit', id, revision, was, text } as const
   return deleted ? [{ type: 'restore', id }, edit] : [edit]
@@ -67,9 +67,9 @@ function timeOf(minutes: number | null): Millis | null {
 
 // Attribution: who added, edited, ticked and deleted each item.
 
-export type WhoDidWhat = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
+export type ItemAttribution = Pick<View, 'deletedBy' | 'deleted' | 'did' | 'history'>
 
-export function whoDidWhat(client: Pick<ListClientApi, 'replica'>, people: People): WhoDidWhat {
+export function attributionOf(client: Pick<ListClientApi, 'replica'>, people: People): ItemAttribution {
   const slotOf = (id: ItemId): Slot | null => client.replica.agreed.order.find(id)
   const personOf = (command: CommandId): Person | null => people.ofSession(ownerSession(command))
   const deletedBy = (id: ItemId): Person | null => {

@@ -46,13 +46,13 @@ export class Items {
   }
 
   /** Resets the indexes after a cluster switch. The new log is applied up to `replayed`. */
-  moved(replayed: Index): void {
+  handleClusterSwitch(replayed: Index): void {
     this.#replayed = replayed
     this.#changedAt.clear()
   }
 
   /** Records the log index of an agreed change to an item. */
-  changed(item: ItemId, index: Index): void {
+  recordChange(item: ItemId, index: Index): void {
     this.#changedAt.set(item, index)
   }
 
@@ -63,7 +63,7 @@ export class Items {
     return { storedIn: votersWith(log, index), of: log.upTo.length }
   }
 
-  draw(overlay: OptimisticList, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
+  build(overlay: OptimisticList, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
     // Usually nothing is pending. The same array is then returned, so that no rows are compared.
     const isAllAgreed = edits.length === 0 && refused.length === 0
     const { version } = this.#holders

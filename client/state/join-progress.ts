@@ -1,11 +1,11 @@
 /** Tracks how far this tab is in joining a list: searching for a peer that has it, waiting, copying, or done. */
-import { companyOf, ownCopy } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, ownCopy } from '../../shared/list-client/queries.ts'
 import type { ListClientApi, CopyProgress } from '../../shared/list-client/queries.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
-import type { Alone, Notice } from '../view.ts'
+import type { WaitReason, Notice } from '../view.ts'
 import type { People } from './people.ts'
-import { Reading, type Missing, type ReadingPage } from './legacy-preview.ts'
+import { LegacyPreview, type Missing, type PreviewPage } from './legacy-preview.ts'
 
 /** After this time without an answer, the page reports that no peer with this list is online. */
 const WAITING_AFTER_MS = 4_000
@@ -15,14 +15,14 @@ const WAITING_AFTER_MS = 4_000
  */
 const NO_SERVER_AFTER_MS = 8_000
 
-export type ArrivalStage =
+export type JoinStage =
   | { readonly at: 'looking' }
-  | { readonly at: 'waiting'; readonly why: Alone }
+  | { readonly at: 'waiting'; readonly why: WaitReason }
   | { readonly at: 'here' }
   /**
    * A read-only preview lent by a tab of protocol 6 or older. `missing` is null once there is a leader. Remove together with protocol 6.
    */
-  | { readonly at: 'reading'; readonly page: ReadingPage; readonly missing: Missing | null }
+  | { readonly at: 'reading'; readonly page: PreviewPage; readonly missing: Missing | null }
   /** `share` is the copied fraction, from 0 to 1. */
   | { readonly at: 'copying'; readonly from: Person; readonly share: number }
 
@@ -33,7 +33,7 @@ export class JoinProgress {
   /** The mesh's connection state at the last `update`. */
   #reached: ReturnType<OpenList['reach']> = 'linked'
   readonly #createdAt: number
-  readonly #preview: Reading
+  readonly #preview: LegacyPreview
   #isHere = false
 
   constructor({ client, reach, hasMetOlder }: Pick<OpenList, 'reach' | 'hasMetOlder'> & { readonly client: ListClientApi }, now: number) {
@@ -41,7 +41,7 @@ export class JoinProgress {
     this.#reach = reach
     this.#hasMetOlder = hasMetOlder
     this.#createdAt = now
-    this.#preview = new Reading(client)
+    this.#preview = new LegacyPreview(client)
   }
 
   /** While this tab has no copy: the absent voters that prevent an election. */
@@ -54,7 +54,7 @@ export class JoinProgress {
     return this.#isHere
   }
 
-  look(now: number): ArrivalStage {
+  update(now: number): JoinStage {
     const copy = ownCopy(this.#client)
     this.#reached = this.#reach()
     this.#isHere ||= copy !== null && this.#isCaughtUp(copy)
@@ -69,7 +69,7 @@ export class JoinProgress {
   }
 
   /** True if the message on the page can change without any event, just because time passes. */
-  get isRestless(): boolean {
+  get needsPolling(): boolean {
     return !this.#isHere || this.#reached === 'trying' || this.#reached === 'apart' || this.#reach() === 'trying'
   }
 
@@ -77,7 +77,7 @@ export class JoinProgress {
    * The stage while there is no peer to copy from. The reason is 'nobody' only if the signaling server knows no other peer, or the
    * connected tabs have no copy.
    */
-  #stageWithoutSource(now: number): ArrivalStage {
+  #stageWithoutSource(now: number): JoinStage {
     if (this.#reached === 'impossible') return { at: 'waiting', why: 'browser' }
     if (this.#reached === 'apart') return { at: 'waiting', why: 'networks' }
     if (this.#reached === 'full') return { at: 'waiting', why: 'full' }
@@ -89,7 +89,7 @@ export class JoinProgress {
   }
 
   /** The notices that follow from this stage. */
-  notices(stage: ArrivalStage, people: People): readonly Notice[] {
+  notices(stage: JoinStage, people: People): readonly Notice[] {
     if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'apart' }]
     if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-links' }]
     if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
@@ -105,6 +105,6 @@ export class JoinProgress {
   }
 
   #lender(): Person | null {
-    return companyOf(this.#client).tabs.find(({ nodes }) => nodes.length > 0)?.person ?? null
+    return connectedTabsOf(this.#client).tabs.find(({ nodes }) => nodes.length > 0)?.person ?? null
   }
 }

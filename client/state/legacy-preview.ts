@@ -3,7 +3,7 @@
  * machine so that nothing in it counts as agreed. Remove together with protocol 6.
  */
 import type { Lent } from '../../shared/host/state-transfer.ts'
-import { companyOf, lentTo, missingOf } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, lentTo, missingOf } from '../../shared/list-client/queries.ts'
 import type { Hosting } from '../../shared/list-client/queries.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import type { Person } from '../../shared/supervisor/ports.ts'
@@ -11,7 +11,7 @@ import { REPLICA } from '../../shared/limits.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { Item, ItemId } from '../view.ts'
 
-export interface ReadingPage {
+export interface PreviewPage {
   readonly name: string
   readonly items: readonly Item[]
   readonly from: Person
@@ -25,9 +25,9 @@ export interface Missing {
   readonly needed: number
 }
 
-export class Reading {
+export class LegacyPreview {
   readonly #client: Hosting
-  #page: ReadingPage | null = null
+  #page: PreviewPage | null = null
   #lent: Lent | null = null
   #items: ReadonlyMap<ItemId, Item> = new Map()
 
@@ -36,7 +36,7 @@ export class Reading {
   }
 
   /** Null until a peer has lent a readable state. */
-  get page(): ReadingPage | null {
+  get page(): PreviewPage | null {
     const { lent } = lentTo(this.#client)
     if (lent !== null && lent !== this.#lent) this.#decode(lent)
     return this.#page
@@ -60,7 +60,7 @@ export class Reading {
       return isSame ? before : { id, text, revision, done, standing: { is: 'agreed' } }
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
-    const from = companyOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
+    const from = connectedTabsOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }
     this.#page = { name, items: drawn, from, asOf: replica.time }
   }
 }

@@ -2,11 +2,11 @@
 import { moveCaret } from '../../shared/list-client/queries.ts'
 import type { ItemId, Action } from '../view.ts'
 import type { Edits } from './edits.ts'
-import { bringingBack } from './item-history.ts'
+import { restoreTextCommands } from './item-history.ts'
 import type { ListState } from './list-state.ts'
 import type { PageAction } from './page-actions.ts'
 
-export function actionOfList(list: ListState, action: Exclude<Action, PageAction>): void {
+export function dispatchListAction(list: ListState, action: Exclude<Action, PageAction>): void {
   const { edits } = list
   switch (action.do) {
     case 'add':
@@ -54,7 +54,7 @@ export function actionOfList(list: ListState, action: Exclude<Action, PageAction
     case 'dismiss-notice':
       return list.dismiss(action.notice)
     case 'keep-on-server':
-      return void list.open.onServer.ask(action.on)
+      return void list.open.onServer.request(action.on)
     case 'end-lab':
       return list.open.faults?.end()
     case 'go-on':
@@ -68,7 +68,7 @@ export function actionOfList(list: ListState, action: Exclude<Action, PageAction
 }
 
 function bringBack(edits: Edits, { id, text }: { readonly id: ItemId; readonly text?: string }): void {
-  const slot = edits.look().overlay.list.order.find(id)
+  const slot = edits.view().overlay.list.order.find(id)
   if (text === undefined) edits.do({ type: 'restore', id }, 'restore')
-  else if (slot !== null) edits.together(bringingBack(slot, text), edits.toast({ is: 'brought-back', text }))
+  else if (slot !== null) edits.submitAsOneStep(restoreTextCommands(slot, text), edits.toast({ is: 'brought-back', text }))
 }

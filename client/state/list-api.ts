@@ -7,7 +7,7 @@ import { createList } from '../tab/create-list.ts'
 import { retireStored } from '../tab/reset-list.ts'
 import { leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { ListState } from './list-state.ts'
-import { actionOfList } from './list-actions.ts'
+import { dispatchListAction } from './list-actions.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Browser } from '../tab/browser.ts'
@@ -17,7 +17,7 @@ import { Refusals } from './refused-edits.ts'
 
 export const lists = {
   openList: (...given: Parameters<typeof ListState.of>) => ListState.of(...given),
-  actionOfList,
+  actionOfList: dispatchListAction,
   createList,
   retireStored,
   leaveList,
@@ -26,7 +26,6 @@ export const lists = {
   storedCopy,
 }
 export type Lists = typeof lists
-
 
 /** Reads a list from this browser's storage for export, as the list's own page would export it. Null if there is no readable copy. */
 async function storedCopy(browser: Browser, room: string): Promise<ListCopy | null> {

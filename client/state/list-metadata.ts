@@ -7,7 +7,7 @@ const MIN_INTERVAL_MS = 1_000
 /** The record without `visitedAt`, which is set on writing. */
 type RecordFields = Omit<ListRecord, 'visitedAt'>
 
-export class ListMemory {
+export class ListRecordWriter {
   readonly #browser: Browser
   readonly #record: () => RecordFields | null
   #written = ''
@@ -20,14 +20,14 @@ export class ListMemory {
   }
 
   /** Schedules a throttled write: at most once a second, and the last change is always written. */
-  soon(): void {
+  schedule(): void {
     if (this.#timer !== null) return
     const delay = this.#writtenAt + MIN_INTERVAL_MS - this.#browser.clock.now()
     this.#timer = setTimeout(() => void this.write(), Math.max(delay, 0))
   }
 
   /** Cancels the scheduled write. Call when the list is deleted from this browser. */
-  end(): void {
+  cancel(): void {
     if (this.#timer !== null) clearTimeout(this.#timer)
   }
 

@@ -3,8 +3,8 @@ import type { ListRecord, Person as Known } from '../../shared/supervisor/ports.
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { ListClientEvents } from '../../shared/list-client/list-client.ts'
 import {
-  callMe,
-  companyOf,
+  announcePerson,
+  connectedTabsOf,
   isElecting,
   isMain,
   isResting,
@@ -14,28 +14,28 @@ import {
   theirCarets,
   type Hosting,
 } from '../../shared/list-client/queries.ts'
-import type { AppliedCommand, United } from '../../shared/list-client/list-replica.ts'
+import type { AppliedCommand, AppliedUnion } from '../../shared/list-client/list-replica.ts'
 import { commandId, type CommandResult, type CommandId } from '../../shared/list/commands.ts'
-import { isOf } from '../../shared/replica/session-name.ts'
+import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent } from '../tab/console.ts'
-import { withoutRoom } from '../tab/ports.ts'
+import { withMemoryStorage } from '../tab/ports.ts'
 import { openList, type OpenList } from '../tab/open-list.ts'
 import type { ListView, Notice, View, Typist } from '../view.ts'
 import { JoinProgress } from './join-progress.ts'
 import { Edits } from './edits.ts'
-import { fleetOf, missingTabs, statusIn } from './cluster-view.ts'
-import { GoingOnState } from './recovery.ts'
+import { clusterViewOf, missingTabs, statusIn } from './cluster-view.ts'
+import { RecoveryState } from './recovery.ts'
 import { Items } from './items.ts'
-import { NewsOfOthers } from './activity-feed.ts'
-import { hasNoRoom, noticesOf, setTold } from './notices.ts'
-import { OwnTabs } from './practice-guide.ts'
+import { ActivityFeed } from './activity-feed.ts'
+import { isQuotaExceeded, noticesOf, storeDismissal } from './notices.ts'
+import { PracticeGuide } from './practice-guide.ts'
 import { People } from './people.ts'
 import { Refusals } from './refused-edits.ts'
-import { ReplacedWords } from './overwritten-text.ts'
+import { OverwrittenTexts } from './overwritten-text.ts'
 import { Takes } from './takes.ts'
-import { whoDidWhat, type WhoDidWhat } from './item-history.ts'
-import { entriesTaken, type Transition } from '../../shared/host/transition.ts'
+import { attributionOf, type ItemAttribution } from './item-history.ts'
+import { entriesAppended, type Transition } from '../../shared/host/transition.ts'
 
 /** How long a list that is being closed waits for its pending edits. */
 const DRAIN_MS = 500
@@ -43,25 +43,25 @@ const DRAIN_MS = 500
 export class ListState {
   readonly open: OpenList
   readonly edits: Edits
-  readonly replaced: ReplacedWords
-  readonly goingOn: GoingOnState
+  readonly replaced: OverwrittenTexts
+  readonly goingOn: RecoveryState
   readonly takes: Takes
   readonly #browser: Browser
   readonly #items: Items
   readonly #people: People
-  readonly #attribution: WhoDidWhat
+  readonly #attribution: ItemAttribution
   /** The storage quota was exhausted when the page opened, so the list can only come from other tabs. */
   readonly #isOverQuota: boolean
   readonly #join: JoinProgress
   readonly #dismissed = new Set<Notice['is']>()
   #me: Known
-  readonly #activity = new NewsOfOthers()
+  readonly #activity = new ActivityFeed()
   /** The name that this user gave the list, as long as it is the current one. */
   #ownName: string | null = null
   #hasReported = false
   #joinNotices: readonly Notice[] = []
   readonly #majority = new MajorityWatch()
-  readonly #ownTabs = new OwnTabs()
+  readonly #ownTabs = new PracticeGuide()
   #agreedAt: number | null
   #onDrained: (() => void) | null = null
 
@@ -71,9 +71,9 @@ export class ListState {
     this.#people = new People(record ?? {})
     this.#browser = browser
     this.open = open
-    this.#attribution = whoDidWhat(open.client, this.#people)
+    this.#attribution = attributionOf(open.client, this.#people)
     this.edits = new Edits(open.client, this.#attribution.deletedBy, new Refusals(open.room))
-    this.goingOn = new GoingOnState(open.client, this.edits, () => browser.clock.now())
+    this.goingOn = new RecoveryState(open.client, this.edits, () => browser.clock.now())
     this.#me = me
     this.takes = new Takes({
       client: open.client,
@@ -83,7 +83,7 @@ export class ListState {
       now: () => browser.clock.wall(),
     })
     this.#items = new Items(open.client.replica.lastApplied, this.takes)
-    this.replaced = new ReplacedWords(open.room, me.id, (session) => open.client.proposals.isOwn(session))
+    this.replaced = new OverwrittenTexts(open.room, me.id, (session) => open.client.proposals.isOwn(session))
     this.#join = new JoinProgress(open, browser.clock.now())
   }
 
@@ -96,14 +96,14 @@ export class ListState {
     const registryRead = Promise.all([browser.registry.person(), browser.registry.lists()])
     registryRead.catch(() => {}) // Handled below, where `open` can be closed.
     const events: ListClientEvents = {
-      settled: (...settled) => void (state === null ? early.push(settled) : state.settled(...settled)),
+      handleResult: (...settled) => void (state === null ? early.push(settled) : state.handleResult(...settled)),
       applied: (applied) => {
-        if (state !== null) state.heard(applied)
+        if (state !== null) state.handleApplied(applied)
         else if (applied.replaced !== null) earlier.push(applied)
         emit({ type: 'agreed', id: commandId(applied.session, applied.seq), result: applied.result })
       },
-      moved: (upTo) => state?.moved(upTo),
-      united: (united) => state?.united(united),
+      handleClusterSwitch: (upTo) => state?.handleClusterSwitch(upTo),
+      handleUnion: (united) => state?.handleUnion(united),
       transition: (transition) => {
         // If this tab hosts several nodes, only the main one counts.
         if (state === null || !isMain(state.open.client, transition.node)) return
@@ -112,25 +112,25 @@ export class ListState {
     }
     const changed = (): void => emit({ type: 'changed' })
     let open = await openList(browser, secret, changed, events)
-    const isWithoutRoom = hasNoRoom(open.client.phase)
+    const isWithoutRoom = isQuotaExceeded(open.client.phase)
     if (isWithoutRoom) {
       // The stored list cannot be opened, but other tabs may have it.
       open.leave()
-      open = await openList(withoutRoom(browser), secret, changed, events)
+      open = await openList(withMemoryStorage(browser), secret, changed, events)
     }
     const [me, lists] = await registryRead.catch((error: unknown) => {
       open.leave()
       throw error
     })
     state = new ListState(browser, open, me, lists.find(({ room }) => room === open.room) ?? null, isWithoutRoom)
-    for (const [command, result] of early) state.settled(command, result)
-    for (const applied of earlier) state.replaced.heard(applied)
+    for (const [command, result] of early) state.handleResult(command, result)
+    for (const applied of earlier) state.replaced.handleApplied(applied)
     return state
   }
 
   /** Whether the view can change without any event. */
-  get isRestless(): boolean {
-    return this.#join.isRestless || this.#majority.missingSince !== null
+  get needsPolling(): boolean {
+    return this.#join.needsPolling || this.#majority.missingSince !== null
   }
 
   /** The cluster's current load, which competes with rendering for the main thread. */
@@ -143,9 +143,9 @@ export class ListState {
     return isResting(this.open.client)
   }
 
-  settled(command: PendingCommand, result: CommandResult): void {
-    this.edits.settled(command, result)
-    this.takes.settled(command, result)
+  handleResult(command: PendingCommand, result: CommandResult): void {
+    this.edits.handleResult(command, result)
+    this.takes.handleResult(command, result)
     if (this.open.client.proposals.count === 0) this.#onDrained?.()
   }
 
@@ -160,26 +160,26 @@ export class ListState {
     })
   }
 
-  united(united: United): void {
-    for (const id of united.changes) this.#items.changed(id, united.index)
-    if (this.#join.isHere) this.goingOn.united(united, this.#me.id, this.#people)
+  handleUnion(united: AppliedUnion): void {
+    for (const id of united.changes) this.#items.recordChange(id, united.index)
+    if (this.#join.isHere) this.goingOn.handleUnion(united, this.#me.id, this.#people)
   }
 
-  moved(upTo: number): void {
-    this.#items.moved(upTo)
-    this.replaced.moved(upTo)
+  handleClusterSwitch(upTo: number): void {
+    this.#items.handleClusterSwitch(upTo)
+    this.replaced.handleClusterSwitch(upTo)
   }
 
-  callMe(name: string): void {
+  setName(name: string): void {
     this.#me = { ...this.#me, name }
     this.#browser.registry.setPersonName(name).catch(() => {}) // If storing fails, the name lasts until this tab closes.
-    callMe(this.open.client, this.#me)
+    announcePerson(this.open.client, this.#me)
   }
 
   /** Restores the user's overwritten text as an ordinary edit, so nothing is lost and it can be undone. */
   useOther(id: string): void {
     const mine = this.replaced.all.get(id)
-    const there = this.edits.look().overlay.items.find((item) => item.id === id)
+    const there = this.edits.view().overlay.items.find((item) => item.id === id)
     if (mine === undefined || there === undefined) return
     this.replaced.drop(id)
     this.edits.do({ type: 'edit', id, revision: there.revision, was: there.text, text: mine.text }, 'edit')
@@ -187,23 +187,23 @@ export class ListState {
 
   dismiss(notice: Notice['is']): void {
     this.#dismissed.add(notice)
-    setTold(notice)
+    storeDismissal(notice)
   }
 
   view(isPanelOpen = false): View {
     const [{ client }, status] = [this.open, statusIn(this.open)]
     const now = this.#browser.clock.now()
-    this.#people.look(companyOf(client), membersIn(client), this.#me, this.#browser.clock.wall())
+    this.#people.update(connectedTabsOf(client), membersIn(client), this.#me, this.#browser.clock.wall())
     if (!client.isMoving) this.#watchMajority(status.majority, status.pending, now)
     const list = this.#list(now)
     const isLive = list.at === 'here'
-    const cluster = fleetOf(this.open, status, this.#people, this.#me)
+    const cluster = clusterViewOf(this.open, status, this.#people, this.#me)
     return {
       list,
       me: this.#people.person(this.#me),
       fleet: cluster,
       elsewhere: { others: this.#people.others(this.#me), onlyHere: this.#people.isOnlyHere },
-      onServer: this.open.onServer.look(cluster.tabs, isLive),
+      onServer: this.open.onServer.update(cluster.tabs, isLive),
       missed: this.#people.missed(this.#me, this.#browser.clock.wall()),
       notices: noticesOf({
         client,
@@ -217,7 +217,7 @@ export class ListState {
         hasList: isLive,
         isTooOld: this.open.isTooOld(),
         heldBy: this.open.faults?.heldBy?.name ?? null,
-        ownTabs: this.open.faults && this.#ownTabs.look(cluster, isPanelOpen),
+        ownTabs: this.open.faults && this.#ownTabs.update(cluster, isPanelOpen),
         unnamed: this.#me.name.trim() === '' ? this.#people.person(this.#me) : null,
         arriving: this.#joinNotices,
         dismissed: this.#dismissed,
@@ -238,7 +238,7 @@ export class ListState {
       toasts: this.edits.toasts,
       returned: this.edits.returned,
       news: this.#activity.all,
-      can: { edit: isLive, take: isLive && this.takes.can, undo: this.edits.canUndo, redo: this.edits.canRedo },
+      can: { edit: isLive, take: isLive && this.takes.isSupported, undo: this.edits.canUndo, redo: this.edits.canRedo },
     }
   }
 
@@ -247,7 +247,7 @@ export class ListState {
     const { room, secret, client } = this.open
     if (!this.#join.isHere) return null
     // Include pending edits, so that the count matches the list's own page.
-    const { name, items } = this.edits.look().overlay
+    const { name, items } = this.edits.view().overlay
     const { members, isOnlyHere: onlyHere } = this.#people
     return { room, secret, name, items: items.length, pending: client.proposals.count, agreedAt: this.#agreedAt, onlyHere, members }
   }
@@ -263,13 +263,13 @@ export class ListState {
 
   #list(now: number): ListView {
     const { client } = this.open
-    const { overlay, own } = this.edits.look()
-    const drawn = this.#items.draw(overlay, own, storedIn(client), this.edits.refused)
+    const { overlay, own } = this.edits.view()
+    const drawn = this.#items.build(overlay, own, storedIn(client), this.edits.refused)
     const items = this.#items.withOthers(drawn, this.replaced.all, (session) => this.#people.ofSession(session))
     const { name } = overlay
     this.#reportStop()
     if (client.phase.at === 'stopped' && !this.#continuesInMemory) return { at: 'stopped', name, items }
-    const stage = this.#join.look(now)
+    const stage = this.#join.update(now)
     this.#joinNotices = this.#join.notices(stage, this.#people)
     if (stage.at === 'here') this.#agreedAt ??= lastChangeIn(client)
     if (stage.at === 'reading') return { at: 'reading', ...stage.page, from: this.#people.person(stage.page.from) }
@@ -279,19 +279,19 @@ export class ListState {
 
   /** True if the quota is exhausted and edits continue in memory, until this tab closes. */
   get #continuesInMemory(): boolean {
-    return this.#join.isHere && hasNoRoom(this.open.client.phase)
+    return this.#join.isHere && isQuotaExceeded(this.open.client.phase)
   }
 
   #watchMajority(hasMajority: boolean, pending: number, now: number): void {
-    if (!hasMajority) this.edits.outdate('in-touch-again')
-    const agreed = this.#majority.look(hasMajority, pending, now)
-    const withOthers = companyOf(this.open.client).tabs.length > 0
+    if (!hasMajority) this.edits.removeToasts('in-touch-again')
+    const agreed = this.#majority.update(hasMajority, pending, now)
+    const withOthers = connectedTabsOf(this.open.client).tabs.length > 0
     if (agreed > 0) this.edits.toast({ is: 'in-touch-again', agreed, withOthers })
   }
 
   /** True for sessions of this tab and of this user's other tabs. */
   #isMine(session: string): boolean {
-    return this.open.client.proposals.isOwn(session) || isOf(this.#me.id, session)
+    return this.open.client.proposals.isOwn(session) || isSessionOf(this.#me.id, session)
   }
 
   /**
@@ -307,18 +307,18 @@ export class ListState {
   }
 
   /** Handles an applied command. Also called during replay of a stored log, but only later changes enter the activity feed. */
-  heard(applied: AppliedCommand): void {
+  handleApplied(applied: AppliedCommand): void {
     const { session, command, result, index } = applied
-    this.replaced.heard(applied)
-    if (result.ok && result.id !== null) this.#items.changed(result.id, index)
+    this.replaced.handleApplied(applied)
+    if (result.ok && result.id !== null) this.#items.recordChange(result.id, index)
     if (this.#join.isHere) this.#agreedAt = this.#browser.clock.wall()
     if (command.type === 'rename' && result.ok) this.#handleRename(command.name, session)
     const { client } = this.open
     if (!this.#join.isHere || client.proposals.isOwn(session) || !result.ok) return
-    this.#people.meetAll(companyOf(client).tabs)
+    this.#people.rememberTabs(connectedTabsOf(client).tabs)
     const text = result.id === null ? null : (client.replica.agreed.order.find(result.id)?.item.text ?? null)
     this.#activity.add(command, { by: this.#people.ofSession(session), item: result.id, text })
-    this.takes.heard(applied)
+    this.takes.handleApplied(applied)
   }
 }
 
@@ -336,7 +336,7 @@ class MajorityWatch {
    * Returns the number of edits queued without a majority, once all of them are agreed, and otherwise 0. `pending` is the number of edits
    * that are not yet agreed.
    */
-  look(hasMajority: boolean, pending: number, now: number): number {
+  update(hasMajority: boolean, pending: number, now: number): number {
     if (!hasMajority) {
       this.#missingSince ??= now
       this.#queued = Math.max(this.#queued, pending)
@@ -351,7 +351,7 @@ class MajorityWatch {
 
 /** The commands that a node appended in this step. They are uncommitted and may still be overwritten. */
 function commandsReceived(transition: Transition): readonly CommandId[] {
-  return entriesTaken(transition).flatMap(({ body }) => {
+  return entriesAppended(transition).flatMap(({ body }) => {
     if (body.type !== 'command') return []
     const { session, seq } = body.command.header
     return [commandId(session, seq)]

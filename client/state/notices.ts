@@ -1,15 +1,15 @@
 /** Computes the notices that apply to the list's current state. The page shows the highest-ranked one. */
-import { canOthersAgree, companyOf, isBehind, type ListClientApi } from '../../shared/list-client/queries.ts'
+import { canOthersAgree, connectedTabsOf, isBehind, type ListClientApi } from '../../shared/list-client/queries.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
-import type { ClusterView, Notice, OwnTabsStep, Person } from '../view.ts'
+import type { ClusterView, Notice, PracticeGuideStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
 
 /** Shorter times without a majority are caused by elections and slow links, and are not worth a notice. */
 const TOO_FEW_AFTER_MS = 1_500
 
-export interface NoticeScene {
+export interface NoticeInput {
   readonly client: ListClientApi
   readonly status: Status
   readonly fleet: ClusterView
@@ -27,13 +27,13 @@ export interface NoticeScene {
   /** The user, if they have no name and are therefore called by their flag. */
   readonly unnamed: Person | null
   /** Null unless it is a practice list. */
-  readonly ownTabs: OwnTabsStep | null
+  readonly ownTabs: PracticeGuideStep | null
   /** Notices about opening the list. */
   readonly arriving: readonly Notice[]
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
-export function noticesOf(input: NoticeScene): readonly Notice[] {
+export function noticesOf(input: NoticeInput): readonly Notice[] {
   const { obstacle } = input.fleet
   const arriving = input.arriving.map((notice) => (notice.is === 'apart' && obstacle ? { ...notice, obstacle } : notice))
   const notices = [...persistentNotices(input), ...arriving, ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is))]
@@ -56,22 +56,23 @@ function persistentNotices({
   heldBy,
   isWithoutRoom,
   hasList,
-}: NoticeScene): readonly Notice[] {
+}: NoticeInput): readonly Notice[] {
   const notices: Notice[] = []
   const { phase } = client
-  const isFull = hasNoRoom(phase)
-  const isLost = client.lack === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
+  const isFull = isQuotaExceeded(phase)
+  const isLost =
+    client.storageError === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
   else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canRefetch(client), mends: isCloned(phase) })
   if (isWithoutRoom) notices.push({ is: 'no-room', lacks: hasList ? 'copy' : 'list' })
-  else if (isFull || client.lack === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
+  else if (isFull || client.storageError === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
   if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(fleet, status))
   if (isTooOld || isBehind(client)) notices.push({ is: 'too-old' })
   if (heldBy !== null) notices.push({ is: 'lab', by: heldBy })
   return notices
 }
 
-function dismissibleNotices(input: NoticeScene): readonly Notice[] {
+function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   const { client, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = input
   const notices: Notice[] = []
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
@@ -82,7 +83,7 @@ function dismissibleNotices(input: NoticeScene): readonly Notice[] {
   if (isOutdated) notices.push({ is: 'newer' })
   if (!hasList) return notices
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
-  const hasTwin = companyOf(client).tabs.some(({ isHere }) => isHere)
+  const hasTwin = connectedTabsOf(client).tabs.some(({ isHere }) => isHere)
   if (hasTwin && !wasDismissed('twin')) notices.push({ is: 'twin' })
   if (unnamed === null || wasDismissed('opened')) return notices
   // A user who is alone with a list, or only with its keeper, needs no name.
@@ -100,7 +101,7 @@ function tooFew({ tabs }: ClusterView, { voters, hosted, peers, pending }: Statu
   return { is: 'too-few', missing, kept: pending, whom: lost }
 }
 
-export function hasNoRoom(phase: Phase): boolean {
+export function isQuotaExceeded(phase: Phase): boolean {
   return phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'full'
 }
 
@@ -110,7 +111,7 @@ function isCloned(phase: Phase): boolean {
   return phase.why.why === 'copied' || (phase.why.why === 'damaged' && phase.why.damage.type === 'rolled-back')
 }
 
-const isGuest = (client: ListClientApi): boolean => !companyOf(client).own.votes
+const isGuest = (client: ListClientApi): boolean => !connectedTabsOf(client).own.votes
 
 /** True if this tab can get a new copy of the whole list from the others. */
 function canRefetch(client: ListClientApi): boolean {
@@ -137,7 +138,7 @@ function wasDismissed(notice: Notice['is']): boolean {
   return key !== undefined && read('localStorage', key) !== null
 }
 
-export function setTold(notice: Notice['is']): void {
+export function storeDismissal(notice: Notice['is']): void {
   const key = KEYS[notice]
   if (key !== undefined) write('localStorage', key, 'yes')
 }

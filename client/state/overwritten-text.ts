@@ -2,7 +2,7 @@
  * This user's texts that another user overwrote without having seen them. They are stored until the user picks a version, because it may
  * happen while the page is closed. All tabs of this browser share them.
  */
-import { isOf } from '../../shared/replica/session-name.ts'
+import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import type { ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'
@@ -27,14 +27,14 @@ interface StoredTexts {
   readonly words: readonly Replaced[]
 }
 
-export class ReplacedWords {
+export class OverwrittenTexts {
   readonly #stored: SharedValue<StoredTexts>
   readonly #isMine: (session: string) => boolean
 
   constructor(room: string, person: string, isOwn: (session: string) => boolean) {
     this.#stored = new SharedValue(KEY + room, parseStored)
     // Overwrites by this user's other tabs are not reported.
-    this.#isMine = (session) => isOwn(session) || isOf(person, session)
+    this.#isMine = (session) => isOwn(session) || isSessionOf(person, session)
   }
 
   /** The overwritten texts by item id. */
@@ -42,7 +42,7 @@ export class ReplacedWords {
     return new Map(this.#stored.value.words.map((one) => [one.item, one]))
   }
 
-  heard({ session, command, result, index, replaced }: AppliedCommand): void {
+  handleApplied({ session, command, result, index, replaced }: AppliedCommand): void {
     if (command.type !== 'edit' || !result.ok) return
     const { id } = command
     if (this.#isMine(session)) {
@@ -56,7 +56,7 @@ export class ReplacedWords {
   }
 
   /** Resets the index after a cluster switch. The new log is applied up to `index`. */
-  moved(index: number): void {
+  handleClusterSwitch(index: number): void {
     const { value } = this.#stored
     this.#stored.value = { ...value, index, logs: (value.logs ?? 0) + 1 }
   }

@@ -17,6 +17,6 @@ const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'call-me',
 ])
 
-export function isOfPage(action: Action): action is PageAction {
+export function isPageAction(action: Action): action is PageAction {
   return PAGE_ACTIONS.has(action.do)
 }

@@ -5,12 +5,12 @@ import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import { forgetKey } from '../storage/web-storage.ts'
 import type { FrontProblem, FrontScreen, ListCopy, PracticeScreen, Screen, Action } from '../view.ts'
-import { EMPTY_FRONT, linkTo, personOf, summaries, whyNotFounded } from './front-page.ts'
-import { ListMemory } from './list-metadata.ts'
+import { EMPTY_FRONT, linkTo, personOf, summaries, creationProblem } from './front-page.ts'
+import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
 import { RenderScheduler, documentFrames } from './render-scheduler.ts'
-import { isOfPage, type PageAction } from './page-actions.ts'
+import { isPageAction, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
 const POLL_MS = 250
@@ -41,7 +41,7 @@ export class Page {
     () => this.#publish(),
     () => this.#list?.work ?? null,
   )
-  #recordWriter: ListMemory | null = null
+  #recordWriter: ListRecordWriter | null = null
   #openedPanel = false
   /** The secret of the list that the user opened to rename it. */
   #toRename: string | null = null
@@ -56,12 +56,12 @@ export class Page {
     this.#browser = browser
     this.#load = load
     addEventListener('hashchange', () => this.#run(this.#openFromUrl()))
-    addEventListener('popstate', () => this.#renderScheduler.drawSoon())
+    addEventListener('popstate', () => this.#renderScheduler.requestRender())
     // Added before the list's own `pagehide` listener, so the record is written before the list closes.
     addEventListener('pagehide', () => void this.#recordWriter?.write())
     // Other tabs may have changed the lists of the front page.
     document.addEventListener('visibilitychange', () => this.#isFrontVisible && this.#run(this.#showFront()))
-    void browser.newerBuild.ready.then(() => this.#renderScheduler.drawSoon())
+    void browser.newerBuild.ready.then(() => this.#renderScheduler.requestRender())
     this.#schedulePoll()
     this.#run(this.#openFromUrl())
   }
@@ -69,7 +69,7 @@ export class Page {
   #schedulePoll(): void {
     const isRare = this.#mayPollRarely
     const poll = (): void => {
-      if (this.#list?.isRestless === true) this.#renderScheduler.drawSoon()
+      if (this.#list?.needsPolling === true) this.#renderScheduler.requestRender()
       this.#schedulePoll()
     }
     clearTimeout(this.#nextPoll?.timer)
@@ -98,10 +98,10 @@ export class Page {
     if (link !== undefined && (list === null || linkTo(list.open.secret) !== link)) return
     // Caret moves are visible only in other tabs, so they need no render here.
     const isSeen = action.do !== 'caret'
-    if (isSeen) this.#renderScheduler.hurry()
-    if (isOfPage(action)) this.#dispatchPageAction(action)
+    if (isSeen) this.#renderScheduler.skipPause()
+    if (isPageAction(action)) this.#dispatchPageAction(action)
     else if (list !== null) this.#dispatchListAction?.(list, action)
-    if (isSeen) this.#renderScheduler.drawSoon()
+    if (isSeen) this.#renderScheduler.requestRender()
   }
 
   #dispatchPageAction(action: PageAction): void {
@@ -136,7 +136,7 @@ export class Page {
       // The front page may still be reading its lists, and then draws this problem with them.
       this.#problem = error instanceof NotLoaded ? 'not-loaded' : 'no-storage'
       this.#front = { ...this.#front, lists: this.#front.lists ?? [], problem: this.#problem }
-      this.#renderScheduler.drawSoon()
+      this.#renderScheduler.requestRender()
     })
   }
 
@@ -147,7 +147,7 @@ export class Page {
   }
 
   async #setName(name: string): Promise<void> {
-    if (this.#list !== null) return this.#list.callMe(name)
+    if (this.#list !== null) return this.#list.setName(name)
     await this.#browser.registry.setPersonName(name)
     await this.#showFront()
   }
@@ -166,7 +166,7 @@ export class Page {
     const { link } = read
     // Strip extra characters from the share link in the address bar. They do not change its target.
     if (location.hash !== cleanFragment(link)) history.replaceState(history.state, '', cleanFragment(link))
-    if (link.secret === this.#secret) return this.#renderScheduler.drawSoon()
+    if (link.secret === this.#secret) return this.#renderScheduler.requestRender()
     await this.#navigateTo(link)
   }
 
@@ -184,12 +184,12 @@ export class Page {
     this.#dispatchListAction = actionOfList
     const list = await openList(this.#browser, link.secret, (event) => {
       this.#emit(event)
-      this.#renderScheduler.drawSoon()
+      this.#renderScheduler.requestRender()
     })
     if (isOvertaken()) return list.open.leave()
     this.#list = list
-    this.#recordWriter = new ListMemory(this.#browser, () => list.record())
-    this.#renderScheduler.draw()
+    this.#recordWriter = new ListRecordWriter(this.#browser, () => list.record())
+    this.#renderScheduler.render()
   }
 
   #closeList(): void {
@@ -230,13 +230,13 @@ export class Page {
     const lists = await summaries(this.#browser, me)
     const copyOf = async (list: string): Promise<ListCopy | null> => (await this.#lists()).storedCopy(this.#browser, list)
     this.#front = { at: 'front', me, lists: lists.filter(({ id }) => !this.#forgetting.has(id)), problem: this.#problem, copyOf }
-    this.#renderScheduler.drawSoon()
+    this.#renderScheduler.requestRender()
   }
 
   async #create(name: string, isPractice: boolean): Promise<void> {
     const { createList } = await this.#lists()
     const created = await createList(this.#browser, name, isPractice)
-    this.#problem = whyNotFounded(created)
+    this.#problem = creationProblem(created)
     if (!created.ok && practiceScreen() !== null) history.replaceState(null, '', location.pathname)
     if (!created.ok) return this.#showFront()
     location.hash = created.value
@@ -247,7 +247,7 @@ export class Page {
     // Create in reverse, because the front page shows the newest list first.
     for (const { name, items } of lists.toReversed()) {
       const created = await createList(this.#browser, name, false, items)
-      this.#problem = whyNotFounded(created)
+      this.#problem = creationProblem(created)
       await this.#showFront()
       if (!created.ok) return
     }
@@ -268,7 +268,7 @@ export class Page {
     const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
     const open = this.#list?.open.room === room ? this.#list.open : null
     if (open !== null) {
-      this.#recordWriter?.end()
+      this.#recordWriter?.cancel()
       this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
@@ -317,7 +317,7 @@ export class Page {
     const page = parseFragment(location.hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }
     this.#screen = { at: 'list', link: linkTo(list.open.secret), ...shown, view: list.view(shown.panel) }
-    this.#recordWriter?.soon()
+    this.#recordWriter?.schedule()
   }
 }
 

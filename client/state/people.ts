@@ -1,11 +1,11 @@
 /** Tracks the people behind tabs and nodes from their HELLO frames. They are remembered after they disconnect and across reloads. */
 import type { ConnectedTabs, ListMember } from '../../shared/list-client/queries.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import { isOf } from '../../shared/replica/session-name.ts'
+import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { KnownMember, ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
 import { flagOf, flagsOf, HUES, PATTERNS } from '../flags.ts'
 import type { Flag, Person } from '../view.ts'
-import { calledBy } from '../i18n/default-names.ts'
+import { displayName } from '../i18n/default-names.ts'
 import { Boats } from './tab-badges.ts'
 
 /** Last-seen times are rounded to this, so that the stored record changes at most once a minute. */
@@ -35,7 +35,7 @@ export class People {
       const flag = readFlag(member.flag)
       if (flag !== null) this.#flags.set(member.person.id, flag)
     }
-    this.meet([...this.#members.values()].map(({ person }) => person))
+    this.remember([...this.#members.values()].map(({ person }) => person))
     this.#assignFlags([...this.#members.keys()], [], [])
   }
 
@@ -54,14 +54,14 @@ export class People {
   }
 
   /** Records who is connected at wall-clock time `wall`. Call before any query. */
-  look({ own, tabs }: ConnectedTabs, members: readonly ListMember[], me: Known, wall: number): void {
-    this.meetAll(tabs)
-    this.meet([me])
+  update({ own, tabs }: ConnectedTabs, members: readonly ListMember[], me: Known, wall: number): void {
+    this.rememberTabs(tabs)
+    this.remember([me])
     const at = Math.floor(wall / MINUTE_MS) * MINUTE_MS
     for (const { node, told } of members) {
       if (told === null || this.#members.has(node)) continue
       // A name from a connected tab is newer than the one in the configuration.
-      if (!this.#known.has(told.id)) this.meet([told])
+      if (!this.#known.has(told.id)) this.remember([told])
       this.#recordMembers([node], { person: told, device: null, at: null })
     }
     this.#recordMembers(own.nodes, { person: me, device: own.device, at })
@@ -79,11 +79,11 @@ export class People {
   }
 
   /** Records the current names of the people behind these tabs. */
-  meetAll(tabs: ConnectedTabs['tabs']): void {
-    this.meet(tabs.map(({ person }) => person))
+  rememberTabs(tabs: ConnectedTabs['tabs']): void {
+    this.remember(tabs.map(({ person }) => person))
   }
 
-  meet(people: readonly Known[]): void {
+  remember(people: readonly Known[]): void {
     for (const known of people) {
       this.#known.delete(known.id)
       this.#known.set(known.id, known)
@@ -93,7 +93,7 @@ export class People {
 
   person({ id, name }: Known): Person {
     const flag = flagOf(id)
-    return this.#people.get(id) ?? { id, flag, name: calledBy(this.#known.get(id)?.name ?? name, flag) }
+    return this.#people.get(id) ?? { id, flag, name: displayName(this.#known.get(id)?.name ?? name, flag) }
   }
 
   /**
@@ -101,7 +101,7 @@ export class People {
    * ids do not identify the person.
    */
   ofSession(session: string): Person | null {
-    for (const known of this.#known.values()) if (isOf(known.id, session)) return this.person(known)
+    for (const known of this.#known.values()) if (isSessionOf(known.id, session)) return this.person(known)
     return null
   }
 
@@ -157,7 +157,7 @@ export class People {
     }
     const provisional = [...present, ...idsOf([...this.#members.keys()])].filter((id) => !this.#flags.has(id))
     const flags = provisional.length === 0 ? this.#flags : new Map([...flagsOf(provisional, taken()), ...this.#flags])
-    this.#people = new Map([...flags].map(([id, flag]) => [id, { id, flag, name: calledBy(this.#known.get(id)?.name ?? '', flag) }]))
+    this.#people = new Map([...flags].map(([id, flag]) => [id, { id, flag, name: displayName(this.#known.get(id)?.name ?? '', flag) }]))
   }
 }
 

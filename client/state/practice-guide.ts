@@ -1,10 +1,10 @@
 /** The guide on a practice list: tracks the steps that show the user an election among their own tabs. */
-import type { ClusterView, OwnTabsStep, TabId } from '../view.ts'
+import type { ClusterView, PracticeGuideStep, TabId } from '../view.ts'
 
 /** The same number of tabs as the simulated practice shows. */
 const TABS = 5
 
-export class OwnTabs {
+export class PracticeGuide {
   #hadEnoughTabs = false
   #hasOpenedPanel = false
   #isDone = false
@@ -14,7 +14,7 @@ export class OwnTabs {
   #former: TabId | null = null
 
   /** Returns the guide's current step. Call with every view. */
-  look({ tabs, inTouch, leader }: ClusterView, isPanelOpen: boolean): OwnTabsStep {
+  update({ tabs, inTouch, leader }: ClusterView, isPanelOpen: boolean): PracticeGuideStep {
     const isGone = (tab: TabId | null): boolean => tab !== null && !tabs.some(({ id, reach }) => id === tab && reach === 'up')
     if (leader !== null) {
       this.#isDone ||= (isGone(this.#leader) || isGone(this.#former)) && inTouch > 1

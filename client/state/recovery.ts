@@ -1,13 +1,13 @@
 /** The page's view of recovery: the offer to force a new cluster without a lost device, and the conflicts after reconciling. */
 import type { Status } from '../../shared/host/status.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
-import { companyOf } from '../../shared/list-client/queries.ts'
-import type { United } from '../../shared/list-client/list-replica.ts'
+import { connectedTabsOf } from '../../shared/list-client/queries.ts'
+import type { AppliedUnion } from '../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../shared/list/conflicts.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { List } from '../../shared/list/list.ts'
-import { isOf } from '../../shared/replica/session-name.ts'
-import type { DeviceBack, RecoveryView, GoingOnAction, Offer, ShownConflict, ClusterView, Tab } from '../view.ts'
+import { isSessionOf } from '../../shared/replica/session-name.ts'
+import type { DeviceBack, RecoveryView, RecoveryAction, Offer, ShownConflict, ClusterView, Tab } from '../view.ts'
 import type { Edits } from './edits.ts'
 import type { People } from './people.ts'
 
@@ -22,7 +22,7 @@ const IN_PROGRESS_MS = 10_000
  */
 const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
 
-export interface GoingOnScene {
+export interface RecoveryInput {
   readonly status: Status
   readonly fleet: ClusterView
   /** For a tab without a copy: the voters that are not connected. */
@@ -35,7 +35,7 @@ export interface GoingOnScene {
   readonly wall: number
 }
 
-export class GoingOnState {
+export class RecoveryState {
   readonly #client: ListClient
   readonly #edits: Edits
   readonly #now: () => number
@@ -52,11 +52,11 @@ export class GoingOnState {
   }
 
   /** Handles an applied union: a lost device is back, and the changes that only it had were merged. */
-  united({ session, changes }: United, me: string, people: People): void {
-    this.#back = { who: people.ofSession(session), me: isOf(me, session), changes: changes.length }
+  handleUnion({ session, changes }: AppliedUnion, me: string, people: People): void {
+    this.#back = { who: people.ofSession(session), me: isSessionOf(me, session), changes: changes.length }
   }
 
-  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: GoingOnScene): RecoveryView | null {
+  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView | null {
     if (REPLICA.levels.max < UNION_LEVEL) return null
     const lost = hasList ? fleet.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
     // Shorter times without a majority are caused by elections and slow links.
@@ -74,7 +74,7 @@ export class GoingOnState {
     }
   }
 
-  action(action: Exclude<GoingOnAction, { do: 'keep-on-server' }>): void {
+  action(action: Exclude<RecoveryAction, { do: 'keep-on-server' }>): void {
     switch (action.do) {
       case 'go-on':
         this.#pressedAt = this.#now()
@@ -93,7 +93,7 @@ export class GoingOnState {
   }
 
   #offer(missing: readonly Tab[], isWithoutList: boolean, wall: number): Offer {
-    const isAwaited = companyOf(this.#client).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
+    const isAwaited = connectedTabsOf(this.#client).tabs.some(({ reports }) => reports.every(({ logLength }) => logLength === 0))
     const isLong = missing.length > 0 && missing.every(({ lastHere }) => lastHere !== null && wall - lastHere >= DAY_MS)
     return { missing, isDue: isWithoutList || isAwaited || isLong }
   }

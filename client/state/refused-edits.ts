@@ -49,7 +49,7 @@ function isEntry(entry: unknown): entry is Entry {
 }
 
 /** The refusal reason to show the user. Null for reasons that the page does not show. */
-export function shown(reason: Extract<CommandResult, { ok: false }>['reason']): EditRefusal | null {
+export function visibleRefusal(reason: Extract<CommandResult, { ok: false }>['reason']): EditRefusal | null {
   switch (reason) {
     case 'deleted':
     case 'gone':

@@ -49,21 +49,21 @@ export class RenderScheduler {
   }
 
   /** Requests a render. Repeated calls are coalesced. */
-  drawSoon(): void {
+  requestRender(): void {
     if (this.#isDue) return
     this.#isDue = true
     this.#wait(this.#frames.isHidden() ? HIDDEN_MS : Math.max(this.#pauseUntil - this.#frames.now(), 0))
   }
 
   /** Skips the current pause, because the user is waiting for the result of their own action. */
-  hurry(): void {
+  skipPause(): void {
     this.#pauseUntil = -Infinity
     if (this.#cancelPause === null) return
     this.#cancelPause()
     this.#atNextFrame()
   }
 
-  draw(): void {
+  render(): void {
     const before = this.#frames.now()
     this.#publish()
     // The DOM is updated after this call returns, so measure the render's duration in a timer.
@@ -75,7 +75,9 @@ export class RenderScheduler {
   }
 
   #wait(delay: Millis): void {
-    this.#cancelPause = this.#frames.later(delay, () => (this.#shouldYieldToElection() ? this.#wait(ELECTION_POLL_MS) : this.#atNextFrame()))
+    this.#cancelPause = this.#frames.later(delay, () =>
+      this.#shouldYieldToElection() ? this.#wait(ELECTION_POLL_MS) : this.#atNextFrame(),
+    )
   }
 
   #shouldYieldToElection(): boolean {
@@ -88,7 +90,7 @@ export class RenderScheduler {
     this.#cancelPause = null
     this.#frames.atNextFrame(() => {
       this.#isDue = false
-      this.draw()
+      this.render()
     })
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { LogMark, Membership, Memberships } from '../../shared/list-client/queries.ts'
 import { hueOfTab } from '../flags.ts'
-import type { BoatLook, Millis, Person, PersonId } from '../view.ts'
+import type { TabBadge, Millis, Person, PersonId } from '../view.ts'
 
 /** After this much log time, a browser that has one tab left counts from 1 again. */
 const HOUR_MS = 3_600_000
@@ -51,7 +51,7 @@ export class Boats {
   }
 
   /** The badge of the tab that runs `node`. Nodes that are not yet admitted are numbered last. A person's only tab has no number. */
-  of(node: string, { id, flag }: Person): BoatLook {
+  of(node: string, { id, flag }: Person): TabBadge {
     const shown = this.note(node, id)
     if (shown.size === 1) return { hue: flag.hue, number: null }
     const nthOf = (one: string): number => this.#places.get(one)?.nth ?? this.#joined.length

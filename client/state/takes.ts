@@ -36,7 +36,7 @@ export class Takes {
   }
 
   /** False while a tab of an older build keeps the list at a level without takes. */
-  get can(): boolean {
+  get isSupported(): boolean {
     return this.#options.client.replica.level >= TAKE_LEVEL
   }
 
@@ -66,7 +66,7 @@ export class Takes {
   action(action: TakeAction): void {
     const { id } = action
     if (action.do !== 'seen-first') {
-      if (this.can) this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
+      if (this.isSupported) this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
       return
     }
     const take = this.#itemOf(id)?.holder
@@ -74,7 +74,7 @@ export class Takes {
   }
 
   /** Handles the result of one of this page's commands. */
-  settled({ bytes, since }: Pick<PendingCommand, 'bytes' | 'since'>, result: CommandResult): void {
+  handleResult({ bytes, since }: Pick<PendingCommand, 'bytes' | 'since'>, result: CommandResult): void {
     const { client, edits, now, isMine } = this.#options
     const command = client.replica.read(bytes)
     if (command?.type !== 'take' || !command.taken || command.back !== undefined) return
@@ -88,7 +88,7 @@ export class Takes {
   }
 
   /** Handles another user's applied command. If this user lost the race for an item, a toast reports when it is given back. */
-  heard({ session, command, result }: Pick<AppliedCommand, 'session' | 'command' | 'result'>): void {
+  handleApplied({ session, command, result }: Pick<AppliedCommand, 'session' | 'command' | 'result'>): void {
     if (command.type !== 'take' || !result.ok || command.from === null) return
     const wasWanted = this.#raceWinners.delete(command.from)
     this.#holders.delete(command.from)

@@ -2,8 +2,8 @@
  * Stores a note next to each node's journal from which its list's registry record can be rebuilt. Browsers evict buckets one by one, and
  * the one with the registry may go first. The notes are in the same browser as the registry, so they expose nothing more.
  */
-import { ended, openExisting, openOrMake, result, STRICT } from './indexeddb.ts'
-import { bucketsOf, factoryOf, nameOf, type Buckets } from './buckets.ts'
+import { ended, openExisting, openOrCreate, result, STRICT } from './indexeddb.ts'
+import { bucketsOf, factoryOf, nodeStorageName, type Buckets } from './buckets.ts'
 
 export interface ListNote {
   readonly room: string
@@ -31,9 +31,9 @@ export class BucketNotes {
     this.#written.set(node, text)
     try {
       // Opening a bucket would create it.
-      if (!(await this.#buckets.keys()).includes(nameOf(node))) return
-      const factory = factoryOf(await this.#buckets.open(nameOf(node)))
-      const database = await openOrMake(factory, DATABASE, 1, (made) => void made.createObjectStore(STORE))
+      if (!(await this.#buckets.keys()).includes(nodeStorageName(node))) return
+      const factory = factoryOf(await this.#buckets.open(nodeStorageName(node)))
+      const database = await openOrCreate(factory, DATABASE, 1, (made) => void made.createObjectStore(STORE))
       const transaction = database.transaction(STORE, 'readwrite', STRICT)
       const end = ended(transaction)
       transaction.objectStore(STORE).put(note, 'list')
@@ -47,7 +47,7 @@ export class BucketNotes {
 
   /** The notes of all nodes whose bucket still exists. */
   async all(): Promise<readonly (ListNote & { readonly node: string })[]> {
-    const prefix = nameOf('')
+    const prefix = nodeStorageName('')
     const names = ((await this.#buckets?.keys()) ?? []).filter((name) => name.startsWith(prefix))
     const notes = await Promise.all(names.map((name) => this.#read(name).catch(() => null)))
     return notes.flatMap((note, k) => (note === null ? [] : [{ ...note, node: names[k]!.slice(prefix.length) }]))

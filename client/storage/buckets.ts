@@ -11,7 +11,7 @@ export interface Buckets {
   delete(name: string): Promise<void>
 }
 
-export const nameOf = (node: NodeId): string => `flotilla-node-${node}`
+export const nodeStorageName = (node: NodeId): string => `flotilla-node-${node}`
 
 /**
  * When a bucket's IDBFactory is garbage collected, Chromium (seen in 156) silently stops serving the connections that it opened: their

@@ -34,7 +34,7 @@ export function openExisting(factory: IDBFactory, name: string, version: number)
 }
 
 /** Opens a database, and creates it with `upgrade` if needed. Rejects with the browser's error. */
-export function openOrMake(
+export function openOrCreate(
   factory: IDBFactory,
   name: string,
   version: number,

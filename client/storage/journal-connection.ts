@@ -97,7 +97,11 @@ type IssueRequests = (store: IDBObjectStore, transaction: IDBTransaction) => voi
  * them, unless another writer has appended. If the records are found, the last one is rewritten unchanged: readable data may not be on disk
  * yet, but it is once this strict transaction completes.
  */
-async function findUnconfirmedWrite(store: IDBObjectStore, first: number, records: readonly Uint8Array[]): Promise<'these' | 'nothing' | 'others'> {
+async function findUnconfirmedWrite(
+  store: IDBObjectStore,
+  first: number,
+  records: readonly Uint8Array[],
+): Promise<'these' | 'nothing' | 'others'> {
   const existing = (await result(store.getAll(IDBKeyRange.lowerBound(first)))) as readonly Uint8Array[]
   if (existing.length === 0) return 'nothing'
   if (existing.length !== records.length || !existing.every((bytes, k) => isSame(bytes, records[k]!))) return 'others'

@@ -3,8 +3,8 @@
  * all tabs of a browser share one write-ahead log and wait for each other.
  */
 import type { Disk, Journal, JournalRecord, JournalStart, NodeId, OpenError, Result, SaveError } from '../../shared/host/ports.ts'
-import { deleteDatabase, ended, exact, isClosed, openExisting, openOrMake, result, saveError, STRICT } from './indexeddb.ts'
-import { bucketsOf, factoryOf, nameOf, type Buckets } from './buckets.ts'
+import { deleteDatabase, ended, exact, isClosed, openExisting, openOrCreate, result, saveError, STRICT } from './indexeddb.ts'
+import { bucketsOf, factoryOf, nodeStorageName, type Buckets } from './buckets.ts'
 import { DatabaseJournal, isSame, STORE } from './journal-connection.ts'
 
 /** The Disk over this browser's IndexedDB. Tests pass substitutes. */
@@ -74,8 +74,8 @@ class JournalDisk implements Disk {
   }
 
   async remove(node: NodeId): Promise<void> {
-    await this.#buckets?.delete(nameOf(node))
-    await deleteDatabase(this.#factory, nameOf(node))
+    await this.#buckets?.delete(nodeStorageName(node))
+    await deleteDatabase(this.#factory, nodeStorageName(node))
   }
 
   /**
@@ -83,7 +83,7 @@ class JournalDisk implements Disk {
    * first, because opening a bucket creates it.
    */
   async #find(node: NodeId): Promise<IDBDatabase | null> {
-    const name = nameOf(node)
+    const name = nodeStorageName(node)
     const early = this.#early
     this.#early = NONE
     if (this.#buckets !== null && ((await early).includes(name) || (await this.#buckets.keys()).includes(name))) {
@@ -97,9 +97,9 @@ class JournalDisk implements Disk {
     const upgrade = (database: IDBDatabase): void => {
       database.createObjectStore(STORE)
     }
-    if (this.#buckets === null) return openOrMake(this.#factory, nameOf(node), VERSION, upgrade)
-    const bucket = await this.#buckets.open(nameOf(node), { durability: 'strict', persisted: true })
-    return openOrMake(factoryOf(bucket), IN_BUCKET, VERSION, upgrade)
+    if (this.#buckets === null) return openOrCreate(this.#factory, nodeStorageName(node), VERSION, upgrade)
+    const bucket = await this.#buckets.open(nodeStorageName(node), { durability: 'strict', persisted: true })
+    return openOrCreate(factoryOf(bucket), IN_BUCKET, VERSION, upgrade)
   }
 }
 

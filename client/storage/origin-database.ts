@@ -2,12 +2,12 @@
 import type { SaveError } from '../../shared/host/ports.ts'
 import { NotStored, type ListRecord, type NodeRecord } from '../../shared/supervisor/ports.ts'
 import { BucketNotes } from './bucket-metadata.ts'
-import { LastWords } from './unload-outbox.ts'
+import { UnloadOutbox } from './unload-outbox.ts'
 import {
   ended,
   endedTyped,
   isClosed,
-  openOrMake,
+  openOrCreate,
   saveError,
   STRICT,
   typed,
@@ -38,12 +38,12 @@ const VERSION = 1
 export class OriginDatabase {
   readonly #factory: IDBFactory
   readonly notes: BucketNotes
-  readonly lastWords: LastWords
+  readonly unloadOutbox: UnloadOutbox
   #connection: Promise<IDBPDatabase<OriginSchema>> | null = null
 
-  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new LastWords()) {
+  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new UnloadOutbox()) {
     this.#factory = factory
-    this.lastWords = unloadOutbox
+    this.unloadOutbox = unloadOutbox
     this.notes = notes
   }
 
@@ -107,7 +107,7 @@ export class OriginDatabase {
       isNew = true
       upgrade(database)
     }
-    const connection = openOrMake(this.#factory, NAME, VERSION, make).then(async (database) => {
+    const connection = openOrCreate(this.#factory, NAME, VERSION, make).then(async (database) => {
       if (isNew) await restore(database, await this.notes.all().catch(() => []))
       const forget = (): void => {
         if (this.#connection === connection) this.#connection = null

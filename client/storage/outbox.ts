@@ -27,7 +27,7 @@ export class DatabaseOutbox implements Outbox {
       if (seq > of.settled) of.commands.set(seq, command)
     }
     keys.forEach(([, session, seq], i) => add(session, seq, commands[i]!))
-    for (const { session, seq, command } of this.#database.lastWords.of(room)) add(session, seq, command)
+    for (const { session, seq, command } of this.#database.unloadOutbox.of(room)) add(session, seq, command)
     // Every command ever put is either settled or still stored, so the highest of these numbers is the highest ever put.
     return [...found].map(([session, { settled, commands }]) => {
       const inOrder = [...commands].map(([seq, command]) => ({ seq, command })).toSorted((a, b) => a.seq - b.seq)
@@ -43,8 +43,8 @@ export class DatabaseOutbox implements Outbox {
     const batch = (this.#batch ??= this.#nextBatch())
     const bytes = command.slice() // Copied, because the caller may change its buffer afterwards.
     batch.puts.push({ key: [room, session, seq], bytes })
-    this.#database.lastWords.asked(room, session, seq, bytes)
-    return batch.done.then(() => this.#database.lastWords.stored(room, session, seq))
+    this.#database.unloadOutbox.track(room, session, seq, bytes)
+    return batch.done.then(() => this.#database.unloadOutbox.untrack(room, session, seq))
   }
 
   #nextBatch(): Batch {
@@ -62,7 +62,7 @@ export class DatabaseOutbox implements Outbox {
   }
 
   settle(room: string, session: string, settled: number): Promise<void> {
-    this.#database.lastWords.forget(room, session, settled)
+    this.#database.unloadOutbox.forget(room, session, settled)
     return this.#database.write(['commands', 'settled'], async (transaction) => {
       const store = transaction.objectStore('settled')
       const before = (await store.get([room, session])) ?? 0
@@ -73,7 +73,7 @@ export class DatabaseOutbox implements Outbox {
   }
 
   drop(room: string, session: string): Promise<void> {
-    this.#database.lastWords.forget(room, session)
+    this.#database.unloadOutbox.forget(room, session)
     return this.#database.write(['commands', 'settled'], async (transaction) => {
       const gone = [
         transaction.objectStore('commands').delete(startingWith(room, session)),

@@ -1,6 +1,6 @@
 /** The Registry adapter: this browser's index of lists and nodes, and its identity, in the origin's database. */
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
-import { nodesThatAre } from '../../shared/supervisor/node-state.ts'
+import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { startingWith, type OriginDatabase, type OriginTransaction } from './origin-database.ts'
@@ -42,7 +42,7 @@ export class DatabaseRegistry implements Registry {
   }
 
   forgetList(room: string): Promise<void> {
-    this.#database.lastWords.forget(room)
+    this.#database.unloadOutbox.forget(room)
     return this.#database.write(['lists', 'nodes', 'commands', 'settled'], async (transaction) => {
       const nodes = transaction.objectStore('nodes')
       const keys = await nodes.index('room').getAllKeys(room)
@@ -77,7 +77,7 @@ export class DatabaseRegistry implements Registry {
 
   async #writeNotes({ room, secret, name }: ListRecord): Promise<void> {
     const [machine, nodes] = await Promise.all([this.machine(), this.nodes(room)])
-    for (const { node } of nodesThatAre(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
+    for (const { node } of nodesInState(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
   }
 
   /** Returns the stored id, or generates one. Reads first, because a read does not wait for a disk sync. */

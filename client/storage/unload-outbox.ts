@@ -12,7 +12,7 @@ export interface UnsentCommand {
   readonly command: Uint8Array
 }
 
-export class LastWords {
+export class UnloadOutbox {
   readonly #storage: Storage | null
   /** Commands that are not known to be stored in the database, by key. */
   readonly #unconfirmed = new Map<string, Uint8Array>()
@@ -30,13 +30,13 @@ export class LastWords {
   }
 
   /** Tracks a command that could be lost with the page, until `untrack` is called. The caller must not modify the bytes. */
-  asked(room: string, session: string, seq: number, command: Uint8Array): void {
+  track(room: string, session: string, seq: number, command: Uint8Array): void {
     const key = keyOf(room, session, seq)
     this.#unconfirmed.set(key, command)
     if (this.#isLeaving) this.#write(key, command)
   }
 
-  stored(room: string, session: string, seq: number): void {
+  untrack(room: string, session: string, seq: number): void {
     const key = keyOf(room, session, seq)
     if (this.#unconfirmed.delete(key)) this.#storage?.removeItem(key)
   }

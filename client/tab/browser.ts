@@ -2,26 +2,26 @@
 import type { PlainTransition } from '../../shared/host/transition.ts'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
 import { portsOfBrowser, type Ports } from './ports.ts'
-import { storePage, type NewerBuild } from './offline-cache.ts'
+import { cachePageOffline, type NewerBuild } from './offline-cache.ts'
 
 export interface Browser extends Ports {
   /** True if this window is known to be private, so that its storage is deleted when it closes. */
   readonly isPrivate: () => boolean
   readonly newerBuild: NewerBuild
   /** Listeners for the transitions of this page's nodes, whichever list is open. */
-  readonly onlookers: Onlookers
+  readonly onlookers: TransitionListeners
 }
 
-export type Onlookers = Set<(transition: SeenTransition) => void>
+export type TransitionListeners = Set<(transition: TimedTransition) => void>
 
 /** A transition and its time: milliseconds since 1970, by a clock that never goes back. */
-export type SeenTransition = PlainTransition & { readonly at: number }
+export type TimedTransition = PlainTransition & { readonly at: number }
 
 export function openBrowser(): Browser {
   const clock = new TabClock(pageSources(() => new Worker(new URL('./clock-worker.ts', import.meta.url), { type: 'module' })))
   let isKnownPrivate = false
   void isPrivateWindow().then((is) => (isKnownPrivate = is))
-  return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: storePage(), onlookers: new Set() }
+  return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: cachePageOffline(), onlookers: new Set() }
 }
 
 /**

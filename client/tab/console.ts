@@ -1,10 +1,10 @@
 /** `flotilla` in the console: the page's stable interface for scripts and tests (docs/console.md). */
 import type { Status } from '../../shared/host/status.ts'
 import type { Consistency, ListRead } from '../../shared/list-client/list-client.ts'
-import { underWay } from '../../shared/list-client/pending-commands.ts'
+import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { END } from '../../shared/list/commands.ts'
-import type { Onlookers, SeenTransition } from './browser.ts'
+import type { TransitionListeners, TimedTransition } from './browser.ts'
 import type { OpenList } from './open-list.ts'
 
 export interface ConsoleItem {
@@ -69,13 +69,13 @@ export interface Flotilla {
    * Calls `listener` synchronously with every transition of every node in this tab, in JSON-serializable form. Returns a function that
    * unsubscribes.
    */
-  transitions(listener: (transition: SeenTransition) => void): () => void
+  transitions(listener: (transition: TimedTransition) => void): () => void
 }
 
 export type Listeners = Set<(event: FlotillaEvent) => void>
 
 /** `current` returns the open list, if there is one. */
-export function makeConsole(current: () => OpenList | null, listeners: Listeners, transitionListeners: Onlookers): Flotilla {
+export function makeConsole(current: () => OpenList | null, listeners: Listeners, transitionListeners: TransitionListeners): Flotilla {
   const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
   const find = (id: string): ConsoleItem | undefined => items().find((item) => item.id === id)
   const items = (): readonly ConsoleItem[] => plainItems(current()?.client.replica.agreed.view().items ?? [])
@@ -91,7 +91,7 @@ export function makeConsole(current: () => OpenList | null, listeners: Listeners
     pending: () => {
       const client = current()?.client
       if (client === undefined) return []
-      return underWay(client).map(({ command, session, seq }) => ({ ...command, session, seq }))
+      return pendingCommands(client).map(({ command, session, seq }) => ({ ...command, session, seq }))
     },
     add: (text, afterId = END) => submit({ type: 'add', after: afterId, text }),
     edit: (id, text) => submit({ type: 'edit', id, revision: find(id)?.revision ?? 1, text }),
@@ -109,7 +109,7 @@ export function makeConsole(current: () => OpenList | null, listeners: Listeners
       return () => void listeners.delete(listener)
     },
     transitions: (listener) => {
-      const guardedListener = (transition: SeenTransition): void => {
+      const guardedListener = (transition: TimedTransition): void => {
         try {
           listener(transition)
         } catch (error) {

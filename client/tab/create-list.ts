@@ -1,13 +1,13 @@
 /** Creates a list, for "New list" and "Import" on the front page. No other code creates one (K4). */
 import type { Result, SaveError } from '../../shared/host/ports.ts'
-import { storeFounder } from '../../shared/supervisor/create-node.ts'
+import { storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { LEVELS } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
-import { found } from '../../shared/list-client/create-list.ts'
+import { createListNode } from '../../shared/list-client/create-list.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { mintPracticeSecret, mintSecret } from '../../shared/wire/share-link.ts'
+import { createPracticeSecret, createSecret } from '../../shared/wire/share-link.ts'
 import { bytesOf } from './encode-command.ts'
 
 interface FirstItem {
@@ -24,11 +24,11 @@ export async function createList(
 ): Promise<Result<string, SaveError | { readonly type: 'guest' }>> {
   const { disk, registry, locks, randomId, clock, remembered } = browser
   if (locks === null) return { ok: false, error: { type: 'guest' } }
-  const secret = (isPractice ? mintPracticeSecret : mintSecret)(crypto.getRandomValues(new Uint8Array(16)))
+  const secret = (isPractice ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   const session = randomId()
-  const created = await storeFounder({ ...browser, room }, { cluster: randomId() }, (identity) =>
-    found(disk, identity, name, session, commandsFor(items, session)),
+  const created = await storeFirstNode({ ...browser, room }, { cluster: randomId() }, (identity) =>
+    createListNode(disk, identity, name, session, commandsFor(items, session)),
   )
   if (created?.ok !== true) return created ?? { ok: false, error: { type: 'guest' } }
   const now = clock.wall()

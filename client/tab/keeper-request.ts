@@ -28,7 +28,7 @@ interface KeeperControlOptions {
   readonly changed: () => void
 }
 
-export class OnServer {
+export class KeeperControl {
   readonly #options: KeeperControlOptions
   /** True if a keeper has been connected since Keep was last pressed. */
   #hasSeenKeeper = false
@@ -45,7 +45,7 @@ export class OnServer {
    * Returns the keeper's status. `hasList` means that this tab has the list. Null if no keeper is connected and none can be requested,
    * because the server keeps no lists or the secret would cross the network unencrypted.
    */
-  look(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
+  update(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
     // Keep and Stop do not concern a keeper on another computer.
     this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
     const isHere = this.#keepers.some(({ reach }) => reach === 'up')
@@ -56,7 +56,7 @@ export class OnServer {
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
   }
 
-  async ask(on: boolean): Promise<void> {
+  async request(on: boolean): Promise<void> {
     if (this.#wanted !== null) return
     const { client, requests, changed } = this.#options
     this.#wanted = on

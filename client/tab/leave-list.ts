@@ -29,7 +29,7 @@ export async function leaveClosedList(browser: Browser, { room, secret }: Pick<L
 export async function leaveList({ clock }: { readonly clock: Clock }, open: Pick<OpenList, 'client' | 'leave'>): Promise<void> {
   const began = clock.now()
   const isOver = (): boolean => {
-    const { status, areCopiesIn } = open.client
+    const { status, isReconciled: areCopiesIn } = open.client
     const waited = clock.now() - began
     if (!status.peers.some(({ nodes }) => nodes.length > 0)) return waited >= SEEK_MS
     if (areCopiesIn && canSpare(status)) return true

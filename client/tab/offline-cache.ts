@@ -12,7 +12,7 @@ export interface NewerBuild {
   readonly ready: Promise<void>
 }
 
-export function storePage(): NewerBuild {
+export function cachePageOffline(): NewerBuild {
   let isReady = false
   let resolveReady = (): void => {}
   const ready = new Promise<void>((resolve) => (resolveReady = resolve))

@@ -2,7 +2,7 @@
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { openLink, type RunningMember, type Opening, type OpenLink } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
-import { newTab, openMeshLater, type LazyMesh, type OpenMesh } from '../network/lazy-mesh.ts'
+import { newTab, openLazyMesh, type LazyMesh, type OpenMesh } from '../network/lazy-mesh.ts'
 import type { OpenMeshOptions } from '../network/open-mesh.ts'
 import type { Ports } from './ports.ts'
 import type { Device } from '../../shared/wire/hello.ts'
@@ -18,7 +18,7 @@ export function openInTab<L extends RunningMember>(
   begin: (options: SupervisorOptions, mesh: LazyMesh) => Promise<L>,
 ): Promise<OpenLink<LazyMesh, L>> {
   const meshOptions = { clock: ports.clock, admits, ...(signalingUrl === undefined ? {} : { signalingUrl }) }
-  const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openMeshLater({ ...meshOptions, tab, keys }, openMesh)
+  const connect: Opening<LazyMesh>['connect'] = (tab, keys) => openLazyMesh({ ...meshOptions, tab, keys }, openMesh)
   const page = { ports, newTab, connect, watch: watchPage, build: OWN_BUILD, device: deviceOf(navigator), isSeen }
   return openLink({ ...page, ...about }, begin)
 }

@@ -1,7 +1,7 @@
 /** An open list in this tab, connected to the others by a real mesh. It ends when the page closes. */
-import { canLink, type LazyMesh } from '../network/lazy-mesh.ts'
-import { openLoaded } from '../network/load-mesh.ts'
-import { Obstacles, type IceProblem } from '../network/ice-diagnostics.ts'
+import { supportsWebRtc, type LazyMesh } from '../network/lazy-mesh.ts'
+import { loadAndOpenMesh } from '../network/load-mesh.ts'
+import { IceDiagnostics, type IceProblem } from '../network/ice-diagnostics.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
 import type { PeerPath } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
@@ -16,7 +16,7 @@ import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
 import { bytesOf } from './encode-command.ts'
 import { Faults } from './practice-faults.ts'
-import { OnServer, rememberedStop } from './keeper-request.ts'
+import { KeeperControl, rememberedStop } from './keeper-request.ts'
 import { openInTab } from './open-in-tab.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
 import { decodeHello } from '../../shared/wire/hello.ts'
@@ -26,7 +26,7 @@ export interface OpenList {
   readonly room: string
   readonly client: ListClient
   readonly mesh: LazyMesh
-  readonly onServer: OnServer
+  readonly onServer: KeeperControl
   /** The clock of the page. Practice faults may delay the one that the nodes use. */
   readonly clock: Clock
   /** Faults for practice. Null on all other lists. */
@@ -63,10 +63,10 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     const { clock, transport } = faults ?? options
     return ListClient.open({ ...options, clock, transport }, changed, watch)
   }
-  const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: openLoaded, admits }
+  const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
   const { room, mesh, client, leave } = await openInTab(browser, opening, begin)
   opened = client
-  const obstacles = new Obstacles(browser.clock, changed)
+  const obstacles = new IceDiagnostics(browser.clock, changed)
   const requests = new KeepRequests({ clock: browser.clock, client, server: mesh, secret, stop: rememberedStop(room) })
   mesh.onKeepStatus = () => {
     requests.update()
@@ -78,17 +78,17 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     room,
     client,
     mesh,
-    onServer: new OnServer({ server: mesh, client, requests, changed }),
+    onServer: new KeeperControl({ server: mesh, client, requests, changed }),
     clock: browser.clock,
     faults,
     reach: () => reachOf(mesh),
     obstacle() {
-      const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.wayTo(tab)))
+      const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.pathTo(tab)))
       if (!isApart) return null
-      return canLink() ? obstacles.look(mesh.ice) : { is: 'off' }
+      return supportsWebRtc() ? obstacles.diagnose(mesh.ice) : { is: 'off' }
     },
     wayTo: (tab) => {
-      const path = mesh.wayTo(tab)
+      const path = mesh.pathTo(tab)
       return path === 'near' ? 'straight' : path
     },
     hasMetOlder: () => hasMetOlder,
@@ -104,7 +104,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
 function reachOf(mesh: LazyMesh): Reach | 'impossible' {
   const { reach } = mesh
   const isLinked = reach === 'linked' && mesh.links().some(({ state }) => state === 'up')
-  return canLink() || isLinked || reach === 'trying' ? reach : 'impossible'
+  return supportsWebRtc() || isLinked || reach === 'trying' ? reach : 'impossible'
 }
 
 /** Passes a transition to the list's owner and to the page's transition listeners. */

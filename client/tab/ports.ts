@@ -43,7 +43,7 @@ function mayStore(): boolean {
 /**
  * In-memory ports, like a guest's, for a page whose storage quota is exhausted. The identity is preserved, and stored data stays untouched.
  */
-export function withoutRoom<B extends SupervisorPorts>(browser: B): B {
+export function withMemoryStorage<B extends SupervisorPorts>(browser: B): B {
   const memory = portsInMemory(browser.clock)
   memory.registry.machine = () => browser.registry.machine()
   memory.registry.person = () => browser.registry.person()

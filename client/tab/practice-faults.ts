@@ -69,7 +69,7 @@ export class Faults {
   }
 
   /** Sets this tab's faults. They expire unless they are repeated. */
-  obey(faults: TabFaults, by: HeldBy): void {
+  apply(faults: TabFaults, by: HeldBy): void {
     const now = this.#clock.now()
     if (by.tab === this.#refused && now - this.#refreshedAt < EXPIRES_AFTER) {
       this.#refreshedAt = now
@@ -151,7 +151,7 @@ export class Faults {
       // An empty fault set from a tab that does not control this one means that its user has ended the faults that our panel injected
       // there.
       if (!hasAnyFault(read.value) && this.heldBy?.tab !== tab) this.onEnded(tab)
-      else this.obey(read.value, { tab, name: read.value.by })
+      else this.apply(read.value, { tab, name: read.value.by })
       return
     }
     if (isPanelFrame(message)) return listener.message(tab, message)

@@ -1,13 +1,13 @@
 /** Normalizes text copied from spreadsheets and chat apps. */
-import { isMessage, withoutStamps } from './chats.ts'
-import { DONE_COLUMN, OPEN, TICKED } from './tick-words.ts'
+import { isMessage, stripChatPrefixes } from './chats.ts'
+import { DONE_COLUMN, OPEN_VALUE, DONE_VALUE } from './tick-words.ts'
 
 /** A multi-line cell. Spreadsheets quote it and double the quotes inside. */
 const QUOTED_CELL = /(?<=^|[\t\r\n])"((?:[^"]|"")*[\r\n](?:[^"]|"")*)"(?=[\t\r\n]|$)/g
 /** The localized TRUE or FALSE of a spreadsheet checkbox. */
 const CHECKBOX = /^(?:TRUE|WAHR|VRAI|VERDADERO|VERO|VERDADEIRO|WAAR|PRAWDA|FALSE|FALSCH|FAUX|FALSO|ONWAAR|FAŁSZ)$/
 
-export function withoutCells(text: string): string {
+export function unquoteCells(text: string): string {
   return text.replaceAll(QUOTED_CELL, (cell, content: string, at: number) => {
     const plain = content.replaceAll('""', '"')
     // Keep the line breaks if the cell is the whole text or a chat message. In a table, each cell becomes one line.
@@ -18,8 +18,8 @@ export function withoutCells(text: string): string {
 }
 
 /** Converts spreadsheet checkboxes and strips chat prefixes. `lines` must already be cleaned. */
-export function withoutPrograms(lines: readonly string[]): readonly string[] {
-  return withoutStamps(withBoxes(lines))
+export function normalizeAppLines(lines: readonly string[]): readonly string[] {
+  return stripChatPrefixes(withBoxes(lines))
 }
 
 /** Converts a first or last column to "[x]" marks if it holds checkboxes, or done states under a matching header. */
@@ -31,10 +31,10 @@ function withBoxes(lines: readonly string[]): readonly string[] {
     const cellOf = (row: readonly string[]): string => row.at(at)!.trim()
     const isNamed = DONE_COLUMN.test(cellOf(header)) && body.length > 0
     const fits = (row: readonly string[]): boolean =>
-      isNamed ? /^$/.test(cellOf(row)) || TICKED.test(cellOf(row)) || OPEN.test(cellOf(row)) : CHECKBOX.test(cellOf(row))
+      isNamed ? /^$/.test(cellOf(row)) || DONE_VALUE.test(cellOf(row)) || OPEN_VALUE.test(cellOf(row)) : CHECKBOX.test(cellOf(row))
     const ticked = isNamed ? body : rows
     if (!ticked.every(fits)) continue
-    return ticked.map((row) => `[${TICKED.test(cellOf(row)) ? 'x' : ' '}] ${(at === 0 ? row.slice(1) : row.slice(0, -1)).join('\t')}`)
+    return ticked.map((row) => `[${DONE_VALUE.test(cellOf(row)) ? 'x' : ' '}] ${(at === 0 ? row.slice(1) : row.slice(0, -1)).join('\t')}`)
   }
   return lines
 }

@@ -13,7 +13,10 @@ const WHATSAPP_PREFIX = new RegExp(`^${SYSTEM_MARK}?(?:${BRACKETS}|${DATED})${SE
 /** "18:04 ⇥ ", "6:04 PM ⇥ ": LINE. */
 const TABBED = String.raw`(?:\p{L}{1,2}\s?)?${TIME}(?:\s?\p{L}{1,2})?\t`
 /** Prefixes of LINE ("18:04 ⇥ Robin ⇥ ") and KakaoTalk ("[Robin] [6:04 PM] " or "2026. 12. 20. 오후 6:04, Robin : "). */
-const LINE_OR_KAKAO_PREFIX = new RegExp(String.raw`^(?:${TABBED}[^\t]+\t|\[[^\]]+\]\s${BRACKETS}|\p{Nd}{4}[^:,]{6,20}${TIME},\s[^:\t]{1,60}\s:\s)`, 'u')
+const LINE_OR_KAKAO_PREFIX = new RegExp(
+  String.raw`^(?:${TABBED}[^\t]+\t|\[[^\]]+\]\s${BRACKETS}|\p{Nd}{4}[^:,]{6,20}${TIME},\s[^:\t]{1,60}\s:\s)`,
+  'u',
+)
 /** "Robin, [20.12.26 18:04]": Telegram puts this on its own line above a message. */
 const TELEGRAM_HEADER = new RegExp(String.raw`^[^\t]{1,60},\s\[[^\]]*${TIME}[^\]]*\]:?$`, 'u')
 /** A system notice without a sender, such as "Robin created the group". */
@@ -42,7 +45,7 @@ const EDITED = /\s\u200e?<[^<>]+\s[^<>]+>$/
  * Returns the message texts, or the same array if `lines` (already cleaned) are not a chat. A single line with a time, such as "[12:30]
  * Lunch", is ordinary text.
  */
-export function withoutStamps(lines: readonly string[]): readonly string[] {
+export function stripChatPrefixes(lines: readonly string[]): readonly string[] {
   const [first = '', second = ''] = lines.filter((line) => line !== '')
   const isSaved = SAVED.test(second)
   for (const [stamp, notice] of CHATS) {

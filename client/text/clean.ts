@@ -26,7 +26,7 @@ export function linesIn(text: string): readonly string[] {
 }
 
 /** Removes invisible characters from one line, keeping tabs. Returns '' if nothing visible remains. */
-export function legible(line: string): string {
+export function stripInvisible(line: string): string {
   const text = line
     .split('\t')
     .map((cell) => cell.replace(STRAY, ''))
@@ -38,8 +38,8 @@ export function legible(line: string): string {
 
 /** Removes invisible characters, replaces tabs with spaces and trims the text. Keeps line breaks. Returns '' if nothing visible remains. */
 export function clean(text: string): string {
-  const lines = linesIn(text).map((line) => legible(line).replaceAll(/ *\t[ \t]*/g, ' '))
-  return withoutEnds(lines.join('\n'))
+  const lines = linesIn(text).map((line) => stripInvisible(line).replaceAll(/ *\t[ \t]*/g, ' '))
+  return trimInvisible(lines.join('\n'))
 }
 
 /** Like `clean`, but joins the lines. Used for names. */
@@ -48,7 +48,7 @@ export function cleanLine(text: string): string {
 }
 
 /** Trims whitespace and invisible characters, and removes unpaired bidi controls. */
-export function withoutEnds(text: string): string {
+export function trimInvisible(text: string): string {
   let from = 0
   let to = text.length
   while (from < to && INVISIBLE.test(text.charAt(from))) from++

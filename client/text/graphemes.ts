@@ -15,7 +15,7 @@ export function* characters(text: string): Generator<string, void> {
 }
 
 /** The longest prefix of whole grapheme clusters that fits in `units` UTF-16 code units. */
-export function fitting(text: string, units: number): string {
+export function truncateToFit(text: string, units: number): string {
   if (text.length <= units) return text
   let end = 0
   for (const character of characters(text)) {

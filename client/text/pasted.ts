@@ -3,11 +3,11 @@
  * stay intact, so an ambiguous marker is stripped only if other lines confirm it.
  */
 import type { ListCopy, NewItem } from '../view.ts'
-import { withoutStamps } from './chats.ts'
-import { clean, legible, linesIn, withoutEnds } from './clean.ts'
+import { stripChatPrefixes } from './chats.ts'
+import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
 import { readCross, readMark } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
-import { withoutCells, withoutPrograms } from './app-quirks.ts'
+import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
 import { readCopies, readCopy } from './saved-copy.ts'
 
 interface PastedLine {
@@ -22,7 +22,7 @@ export function itemsOf(text: string): readonly NewItem[] {
   return (
     readCopy(cleanedLines(text)) ??
     copiesIn(text)?.flatMap(({ name, items }) => [{ text: name, done: false }, ...items]) ??
-    readList(withoutPrograms(cleanedLines(withoutCells(text))).filter((line) => line !== ''))
+    readList(normalizeAppLines(cleanedLines(unquoteCells(text))).filter((line) => line !== ''))
   )
 }
 
@@ -34,10 +34,10 @@ export function copiesIn(text: string): readonly ListCopy[] | null {
 /** Detects a chat export, so that tabs between time, sender and text are not mistaken for a table. */
 export function isChat(text: string): boolean {
   const lines = cleanedLines(text)
-  return withoutStamps(lines) !== lines
+  return stripChatPrefixes(lines) !== lines
 }
 
-const cleanedLines = (content: string): readonly string[] => unquoted(linesIn(content).map(legible))
+const cleanedLines = (content: string): readonly string[] => unquoted(linesIn(content).map(stripInvisible))
 
 /** A horizontal rule or a Markdown code fence. */
 const RULE = /^(?:(?:[-–—_*=~]\s*){3,}|```\w*)$/
@@ -47,7 +47,7 @@ const TICKED = /^(.*\S)(?:\s*[✓✔✅☑🗹][\ufe0e\ufe0f]?|\s@done(?:\([^)]*
 
 function readList(texts: readonly string[]): readonly NewItem[] {
   const lines = texts
-    .map((text) => withoutEnds(text))
+    .map((text) => trimInvisible(text))
     .filter((text) => texts.length === 1 || !RULE.test(text))
     .map((all): PastedLine => ({ all, mark: readMark(all) }))
   const isMark = markerClassifier(lines)

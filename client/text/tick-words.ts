@@ -22,12 +22,12 @@ export const DONE_COLUMN = new RegExp(
 const TICK = /^[✓✔☑✅][\ufe0e\ufe0f]?$/u
 
 /** Also accepts a bare tick as the header. Use only on a known header cell, because data rows contain ticks too. */
-export const namesTicks = (name: string): boolean => DONE_COLUMN.test(name) || TICK.test(name)
+export const isDoneHeader = (name: string): boolean => DONE_COLUMN.test(name) || TICK.test(name)
 
 /** Matches any of the words, after the optional emoji that planner apps put before a status. */
 const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
 
-export const TICKED = anyOf(
+export const DONE_VALUE = anyOf(
   FINISHED,
   'true|wahr|vrai|verdadero|vero|verdadeiro|waar|sant|prawda|истина|[x×☒√✓✔☑✅][\\ufe0e\\ufe0f]?|[yj]|yes|ok|ja|oui|s[iíì]|sim|tak|да|はい|是|نعم|closed|resolved',
   '1|1[.,]0+|100(?:[.,]0+)? ?%',
@@ -35,7 +35,7 @@ export const TICKED = anyOf(
   '(?:\\p{L}+,? )?(?:\\d{1,4}([./-])(?:\\d{1,2}|\\p{L}{3})\\1\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*',
 )
 
-export const OPEN = anyOf(
+export const OPEN_VALUE = anyOf(
   'false|falsch|faux|falso|onwaar|falskt|fałsz|ложь|[☐⬜◻❌✗✘o○◯〇][\\ufe0e\\ufe0f]?|n|no|nein|non|nee|nie|não|нет|いいえ|否|لا',
   UNFINISHED,
   '0|0?[.,]\\d+|\\d{1,2}(?:[.,]\\d+)? ?%|-',
@@ -47,6 +47,6 @@ const CIRCLE = /^[o○◯〇]$/i
 const JAPANESE_OR_KOREAN = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}]/u
 
 /** The pattern for "done" in a column. In Japanese and Korean a circle means yes, and a cross among circles means no. */
-export function ticksIn(name: string, cells: readonly string[]): RegExp {
-  return JAPANESE_OR_KOREAN.test(name) && cells.some((cell) => CIRCLE.test(cell)) ? CIRCLE : TICKED
+export function donePatternFor(name: string, cells: readonly string[]): RegExp {
+  return JAPANESE_OR_KOREAN.test(name) && cells.some((cell) => CIRCLE.test(cell)) ? CIRCLE : DONE_VALUE
 }

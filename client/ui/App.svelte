@@ -3,12 +3,12 @@
   import type { Component } from 'svelte'
   import './flotilla.css'
   import { leaveToInputMethod } from './rows/composition.ts'
-  import { leaveTyped } from './list/drafts.svelte.ts'
+  import { releaseDrafts } from './list/drafts.svelte.ts'
   import Front from './front/Front.svelte'
   import Later from './components/Lazy.svelte'
-  import type { LaterParts, ListProps } from './components/lazy-parts.ts'
+  import type { LazyParts, ListProps } from './components/lazy-parts.ts'
   import { keepFocus } from './browser/kept-focus.ts'
-  import { bearTranslation } from './browser/translation.ts'
+  import { tolerateTranslation } from './browser/translation.ts'
   import type { Screen, Action } from '../view.ts'
 
   interface Props {
@@ -16,7 +16,7 @@
     screen: Screen | null
     /** `link`: the share link of the list on whose page the action happened. */
     onaction: (action: Action, link?: string) => void
-    parts: LaterParts
+    parts: LazyParts
     /** Returns the list page component, which is loaded before any list screen is passed in. */
     listPage: () => Component<ListProps>
   }
@@ -27,7 +27,7 @@
     if (screen !== null) document.getElementById('opening')?.remove()
   })
 
-  $effect(() => bearTranslation(document.body))
+  $effect(() => tolerateTranslation(document.body))
   $effect(keepFocus)
 
   /** In an idle tab, a blinking caret uses as much power as everything else together. */
@@ -35,7 +35,7 @@
   $effect(() => document.body.style.setProperty('caret-animation', isIdle ? 'manual' : 'auto'))
 </script>
 
-<svelte:window onkeydowncapture={leaveToInputMethod} onpagehide={leaveTyped} />
+<svelte:window onkeydowncapture={leaveToInputMethod} onpagehide={releaseDrafts} />
 
 {#if screen?.at === 'front'}
   <Front {screen} {parts} {onaction} />

@@ -2,18 +2,18 @@
   /** The scenario's current text and action buttons, with links to the other scenarios. */
   import type { UserAction } from '../../shared/trace/types.ts'
   import { SCENARIOS } from './practice/scenarios.ts'
-  import type { LessonButton, Scenario } from './practice/scenario-steps.ts'
+  import type { StepButton, Scenario } from './practice/scenario-steps.ts'
   import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
   import { ITEM } from '../ui/messages/items.ts'
   import Sign from './ToolIcon.svelte'
-  import { FILES, GUIDE, REAL, SAYS, WORDS } from './messages-text.ts'
+  import { FILES, GUIDE, REAL, NARRATION, WORDS } from './messages-text.ts'
 
   interface Props {
     scenario: Scenario
     /** Zero-based index of the current step. */
     nth: number
     text: string
-    offers: readonly (LessonButton & { readonly done: boolean })[]
+    offers: readonly (StepButton & { readonly done: boolean })[]
     /** The scenario has ended: no more narration will follow. */
     over: boolean
     time: string
@@ -56,7 +56,7 @@
   let entries = $derived<readonly MenuEntry[]>([
     ...SCENARIOS.map(({ id }) => ({
       is: 'choice' as const,
-      label: SAYS.titles[id],
+      label: NARRATION.titles[id],
       chosen: id === scenario.id,
       act: () => (id === scenario.id ? onagain() : (location.hash = `practice/${id}`)),
     })),
@@ -89,10 +89,10 @@
       type="button"
       class="others"
       aria-haspopup="menu"
-      aria-label={GUIDE.others(SAYS.titles[scenario.id])}
-      onclick={(event) => (menu = event.currentTarget)}>{SAYS.titles[scenario.id]}<Sign name="fold" size={16} /></button
+      aria-label={GUIDE.others(NARRATION.titles[scenario.id])}
+      onclick={(event) => (menu = event.currentTarget)}>{NARRATION.titles[scenario.id]}<Sign name="fold" size={16} /></button
     >
-    <b>{SAYS.titles[scenario.id]}</b>
+    <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
     <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
   </h1>
@@ -105,7 +105,7 @@
       >
     {/each}
     {#if isLast && next !== undefined}
-      <a class="button solid small" href="#practice/{next.id}">{SAYS.titles[next.id]}<Sign name="right" size={14} /></a>
+      <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<Sign name="right" size={14} /></a>
     {:else if isOwnTurn}
       <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
     {/if}
@@ -118,7 +118,7 @@
         class:seen={finished.has(id)}
         onclick={() => id === scenario.id && onagain()}
       >
-        <i><Sign name="check" size={13} /></i>{SAYS.titles[id]}
+        <i><Sign name="check" size={13} /></i>{NARRATION.titles[id]}
       </a>
     {/each}
     <label class="rules">

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Legend for the message symbols in the current frame. */
   import type { ClusterFrame } from '../../shared/trace/types.ts'
-  import { explained } from './messages.ts'
-  import { messageWords, votesLegend } from './messages-text.ts'
+  import { legendKinds } from './messages.ts'
+  import { messageLabel, votesLegend } from './messages-text.ts'
 
   let { picture }: { picture: ClusterFrame } = $props()
 
@@ -15,7 +15,7 @@
     <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg>{votes.yes}</span>
     <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg>{votes.no}</span>
   {:else}
-    {#each explained(picture) as is (is)}
+    {#each legendKinds(picture) as is (is)}
       <span
         ><svg viewBox="0 0 14 14">
           {#if is === 'beat'}
@@ -29,7 +29,7 @@
           {:else}
             <circle cx="7" cy="7" r="4.5" fill="var(--ink-2)" />
           {/if}
-        </svg>{messageWords(is)}</span
+        </svg>{messageLabel(is)}</span
       >
     {/each}
   {/if}

@@ -4,11 +4,11 @@
    */
   import type { Snippet } from 'svelte'
   import { language } from '../i18n/language.svelte.ts'
-  import { speak } from './i18n/speak.svelte.ts'
+  import { loadVisualizerTexts } from './i18n/speak.svelte.ts'
 
   let { children }: { children: Snippet } = $props()
 </script>
 
 {#key language.code}
-  {#await speak(language.code) then}{@render children()}{/await}
+  {#await loadVisualizerTexts(language.code) then}{@render children()}{/await}
 {/key}

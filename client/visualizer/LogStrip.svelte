@@ -3,7 +3,7 @@
   import type { Index } from '../../shared/raft/types.ts'
   import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import { stripOf } from './rows.ts'
-  import { entryWords, TABLE } from './messages-text.ts'
+  import { describeEntry, TABLE } from './messages-text.ts'
 
   let { node, picture }: { node: DrawnNode; picture: ClusterFrame } = $props()
 
@@ -31,7 +31,7 @@
         class:told={cell.cell.text !== ''}
         class:begins={cell.begins}
         style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
-        title={entryWords(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), picture.nodes.length)}
+        title={describeEntry(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), picture.nodes.length)}
       >
         <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span class="text"
             >{cell.cell.text}</span

@@ -5,17 +5,17 @@
   import Flag from '../ui/cluster/Flag.svelte'
   import Said from '../ui/components/UserText.svelte'
   import { CLUSTER } from '../ui/messages/cluster.ts'
-  import { flagsHere } from './flags.ts'
+  import { getFlagsContext } from './flags.ts'
   import { partsOf } from './layout.ts'
   import LogKey from './LogKey.svelte'
   import LogStrip from './LogStrip.svelte'
   import { logOf } from './rows.ts'
-  import { roleName, SAYS, TABLE } from './messages-text.ts'
+  import { roleName, NARRATION, TABLE } from './messages-text.ts'
 
   let { crew, picture }: { crew: readonly Participant[]; picture: ClusterFrame } = $props()
 
-  let nameOf = $derived(namesOf(crew, SAYS))
-  const flagsOf = flagsHere()
+  let nameOf = $derived(namesOf(crew, NARRATION))
+  const flagsOf = getFlagsContext()
   let flags = $derived(flagsOf(crew.map(({ person }) => person)))
   let flagOf = $derived(new Map(crew.map(({ node, person }) => [node, flags.get(person)!])))
   let parts = $derived(partsOf(picture).map((part) => part.map((id) => picture.nodes.find((node) => node.id === id)!)))

@@ -9,15 +9,15 @@
   import { namesOf } from './playback/node-names.ts'
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Said from '../ui/components/UserText.svelte'
-  import { isCrowd, placesInCrowd, radiusInCrowd, sidesInCrowd } from './large-cluster.ts'
-  import { huesHere, keepersHere } from './flags.ts'
+  import { isLargeCluster, largeClusterPlaces, largeClusterRadius, largeClusterSides } from './large-cluster.ts'
+  import { getHuesContext, getKeepersContext } from './flags.ts'
   import { sidesOf } from './labels.ts'
-  import { boatRadius, partsOf, placesOf, reefOf, type Place, type Space } from './layout.ts'
+  import { nodeRadius, partsOf, placesOf, partitionAxisOf, type Place, type Space } from './layout.ts'
   import MeshNode from './MeshNode.svelte'
   import Messages from './Messages.svelte'
   import Reef from './PartitionLine.svelte'
-  import { outline, REAL, SAYS } from './messages-text.ts'
-  import { waysOf } from './edges.ts'
+  import { outline, REAL, NARRATION } from './messages-text.ts'
+  import { edgesOf } from './edges.ts'
 
   interface Props {
     crew: readonly Participant[]
@@ -37,17 +37,17 @@
   let width = $state(0)
   let height = $state(0)
   let room = $derived({ width, height })
-  let nameOf = $derived(namesOf(crew, SAYS))
-  const huesOf = huesHere()
-  const isKeeper = keepersHere()
+  let nameOf = $derived(namesOf(crew, NARRATION))
+  const huesOf = getHuesContext()
+  const isKeeper = getKeepersContext()
   let hues = $derived(huesOf(crew))
   // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which avoids recomputing it.
   let layout = $derived(JSON.stringify([picture.nodes.map(({ id }) => id), partsOf(picture)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
-  let crowded = $derived(isCrowd(picture.nodes.length))
+  let crowded = $derived(isLargeCluster(picture.nodes.length))
   let places = $derived(
     crowded
-      ? placesInCrowd(parts, room)
+      ? largeClusterPlaces(parts, room)
       : placesOf(
           JSON.parse(layout)[0].map((id: NodeId) => ({ id })),
           parts,
@@ -55,7 +55,7 @@
         ),
   )
   let goal = $derived(Object.fromEntries(places))
-  let radius = $derived(crowded ? radiusInCrowd(places, room) : boatRadius(room))
+  let radius = $derived(crowded ? largeClusterRadius(places, room) : nodeRadius(room))
   const sizes = $state<Record<NodeId, Space>>({})
   let notable = $derived(
     JSON.stringify(picture.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
@@ -63,11 +63,11 @@
   let isParted = $derived(parts.length > 1)
   let sides = $derived(
     crowded
-      ? sidesInCrowd({ places, radius, sizes, notable: JSON.parse(notable), isParted }, room)
+      ? largeClusterSides({ places, radius, sizes, notable: JSON.parse(notable), isParted }, room)
       : sidesOf(places, isParted, room, sizes),
   )
   /** In a large cluster, draws only the informative edges: the full mesh would hide them. */
-  let ways = $derived(waysOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
+  let ways = $derived(edgesOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
 
   const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
   let seen = { layout: '', width: 0 }
@@ -93,7 +93,7 @@
   <span {id} hidden><Said words={outline(picture, nameOf)} /></span>
   {#if width > 0}
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
-      {#if isParted}<Reef {room} reef={reefOf(room)} />{/if}
+      {#if isParted}<Reef {room} reef={partitionAxisOf(room)} />{/if}
       {#each ways as { from, to, is } (`${from} ${to}`)}
         {@const a = placeOf(from)}
         {@const b = placeOf(to)}

@@ -9,7 +9,7 @@
   import { GAP_PX, type Side } from './labels.ts'
   import { isNarrow, type Place, type Space } from './layout.ts'
   import { shapeOf } from './shape.ts'
-  import { briefStanding, standing, standingInMotion } from './messages-text.ts'
+  import { briefNodeStatus, nodeStatus, nodeStatusWhilePlaying } from './messages-text.ts'
 
   interface Props {
     node: DrawnNode
@@ -72,7 +72,7 @@
       : Math.min(1, Math.max(0, (node.deadline - picture.at) / Math.max(1, node.deadline - node.timerSince))),
   )
   let box = $derived(radius + 14)
-  let words = $derived(standing(node, picture, nameOf))
+  let words = $derived(nodeStatus(node, picture, nameOf))
   /** Aligns the label's text towards the node. */
   let align = $derived(
     side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
@@ -144,10 +144,10 @@
     bind:clientWidth={wide}
     bind:clientHeight={high}
     ><b bind:clientWidth={nameWide}><Said words={shown} /></b>{#if !crowded}<span class="role"
-        ><Said words={isNarrow(room) ? briefStanding(node, picture, nameOf) : words} /></span
+        ><Said words={isNarrow(room) ? briefNodeStatus(node, picture, nameOf) : words} /></span
       >{/if}</span
   >
-  <span {id} hidden><Said words="{called}, {moving ? standingInMotion(node, picture, nameOf) : words}" /></span>
+  <span {id} hidden><Said words="{called}, {moving ? nodeStatusWhilePlaying(node, picture, nameOf) : words}" /></span>
 </button>
 
 <style>

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The dividing line between the two sides of a network partition. */
-  import type { Reef, Space } from './layout.ts'
+  import type { PartitionAxis, Space } from './layout.ts'
 
-  let { room, reef }: { room: Space; reef: Reef } = $props()
+  let { room, reef }: { room: Space; reef: PartitionAxis } = $props()
 
   let path = $derived(reef === 'upright' ? verticalPath(room) : horizontalPath(room))
 

@@ -3,10 +3,10 @@
   import { onDestroy, untrack } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
   import { writeRecording } from './playback/recording-file.ts'
-  import { isCalm } from './playback/queries.ts'
+  import { isSettledCluster } from './playback/queries.ts'
   import type { Scenario } from './practice/scenario-steps.ts'
   import { saveAsFile } from '../ui/browser/clipboard-and-files.ts'
-  import { flagsHere, flyFlags, huesHere } from './flags.ts'
+  import { getFlagsContext, setAppearanceContext, getHuesContext } from './flags.ts'
   import Guide from './Guide.svelte'
   import { Run } from './practice/run.svelte.ts'
   import Viewer from './Viewer.svelte'
@@ -31,11 +31,11 @@
   const run = new Run(scenario, rules, () => prefersReducedMotion.current)
   const { source, playhead } = run
   // svelte-ignore state_referenced_locally
-  flyFlags(flagsHere(), huesHere(), (node) => node === scenario.keeper?.node)
+  setAppearanceContext(getFlagsContext(), getHuesContext(), (node) => node === scenario.keeper?.node)
   onDestroy(() => run.close())
 
   let { chapter, offers } = $derived(run)
-  let over = $derived(chapter.isLast && !playhead.hasNews && isCalm(playhead.picture))
+  let over = $derived(chapter.isLast && !playhead.hasNews && isSettledCluster(playhead.picture))
   $effect(() => {
     if (source.isReady && chapter.isLast) untrack(onfinish)
   })

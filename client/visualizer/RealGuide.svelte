@@ -3,9 +3,9 @@
   import Icon from '../ui/components/Icon.svelte'
   import Said from '../ui/components/UserText.svelte'
   import type { ClusterView, Action } from '../view.ts'
-  import { fleetAtHelm } from '../ui/messages/cluster.ts'
+  import { leadershipText } from '../ui/messages/cluster.ts'
   import Choice from '../ui/components/Choice.svelte'
-  import { REAL, waysToShow, WORDS } from './messages-text.ts'
+  import { REAL, displayModes, WORDS } from './messages-text.ts'
 
   interface Props {
     fleet: ClusterView
@@ -30,8 +30,8 @@
       <Icon name="close" />
     </button>
   </header>
-  <p><Said words={fleetAtHelm(fleet)} /></p>
-  <Choice label={WORDS.shownAs} options={waysToShow()} bind:value={shown} />
+  <p><Said words={leadershipText(fleet)} /></p>
+  <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
     <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{WORDS.now}</button>

@@ -2,7 +2,7 @@
   /** Live view of a list's real tabs, with a narrated history to step through. Includes the cluster panel's table. */
   import { getContext, onDestroy } from 'svelte'
   import type { NodeId } from '../../shared/raft/types.ts'
-  import { withoutWords, writeRecording } from './playback/recording-file.ts'
+  import { anonymizeRecording, writeRecording } from './playback/recording-file.ts'
   import { namesOf } from './playback/node-names.ts'
   import type { UserAction, DrawnNode, Participant } from '../../shared/trace/types.ts'
   import type { OpenList } from '../tab/open-list.ts'
@@ -10,23 +10,23 @@
   import type { ClusterProps } from '../ui/components/lazy-parts.ts'
   import { SvelteMap } from 'svelte/reactivity'
   import { flagOf } from '../flags.ts'
-  import { calledBy } from '../i18n/default-names.ts'
+  import { displayName } from '../i18n/default-names.ts'
   import { saveAsFile } from '../ui/browser/clipboard-and-files.ts'
-  import type { BoatLook, Person, Tab } from '../view.ts'
+  import type { TabBadge, Person, Tab } from '../view.ts'
   import { numbered } from '../ui/messages/cluster.ts'
-  import { theirs } from '../ui/messages/user-text.ts'
+  import { isolate } from '../ui/messages/user-text.ts'
   import Choice from '../ui/components/Choice.svelte'
-  import { fleetThen } from './cluster-at-time.ts'
-  import { flyFlags } from './flags.ts'
+  import { clusterViewAt } from './cluster-at-time.ts'
+  import { setAppearanceContext } from './flags.ts'
   import { lastElection } from './last-election.ts'
   import LogKey from './LogKey.svelte'
   import LogStrip from './LogStrip.svelte'
   import { Playhead } from './playhead.svelte.ts'
-  import { deedsToFree, RealFaults } from './live/faults.ts'
+  import { actionsToClearFaults, LiveFaults } from './live/faults.ts'
   import RealGuide from './RealGuide.svelte'
-  import { RealSource } from './live/source.svelte.ts'
+  import { LiveSource } from './live/source.svelte.ts'
   import Viewer from './Viewer.svelte'
-  import { REAL, SAYS, waysToShow, WORDS } from './messages-text.ts'
+  import { REAL, NARRATION, displayModes, WORDS } from './messages-text.ts'
 
   let { fleet, ondrawn, table, whole, onaction }: ClusterProps = $props()
 
@@ -36,15 +36,15 @@
   /** Every person seen so far, so that closed tabs keep their name and flag. */
   const knownPeople = new SvelteMap<string, Person>()
   const personOf = new Map<NodeId, string>()
-  flyFlags(
+  setAppearanceContext(
     (people) => new Map(people.map((id) => [id, knownPeople.get(id)?.flag ?? flagOf(id)])),
     (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
     (node) => fleet.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
-  const source = new RealSource(host, clock, participantOf, follow)
+  const source = new LiveSource(host, clock, participantOf, follow)
   const playhead = new Playhead(source)
   /** Null unless this is a practice list: other lists do not allow fault injection. */
-  const faults = open.faults === null ? null : new RealFaults(open, () => fleet.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
+  const faults = open.faults === null ? null : new LiveFaults(open, () => fleet.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
   onDestroy(() => {
     playhead.pause()
     faults?.end()
@@ -63,7 +63,7 @@
   let picture = $derived(playhead.picture)
   let own = $derived(picture.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
   let isElected = $derived(lastElection(source.told) !== null)
-  let names = $derived(namesOf(source.film.crew, SAYS))
+  let names = $derived(namesOf(source.film.crew, NARRATION))
 
   goLive()
 
@@ -82,12 +82,12 @@
   function onactions(deeds: readonly UserAction[]): void {
     source.do(deeds)
     goLive()
-    faults?.set(source.film.pictureAt(source.film.ends))
+    faults?.set(source.film.frameAt(source.film.ends))
   }
 
   /** Called when the users of these nodes have cleared the faults injected into their tabs. */
   function clearFaults(nodes: readonly NodeId[]): void {
-    const deeds = deedsToFree(nodes, source.film.pictureAt(source.film.ends))
+    const deeds = actionsToClearFaults(nodes, source.film.frameAt(source.film.ends))
     if (deeds.length > 0) onactions(deeds)
   }
 
@@ -100,7 +100,7 @@
 
   function save(): void {
     const { recording } = source.film
-    saveAsFile(REAL.saved, writeRecording(withoutWords(recording)), '.json')
+    saveAsFile(REAL.saved, writeRecording(anonymizeRecording(recording)), '.json')
   }
 
   function nodeOf({ id, me }: Tab): NodeId | null {
@@ -116,12 +116,12 @@
     personOf.set(node, id)
     if (tab !== undefined && knownPeople.get(id) !== tab.person) knownPeople.set(id, tab.person)
     const person = knownPeople.get(id)
-    const name = person === undefined ? theirs(calledBy(known?.name ?? '', flagOf(id))) : numbered(person, boatOf(node, person))
+    const name = person === undefined ? isolate(displayName(known?.name ?? '', flagOf(id))) : numbered(person, boatOf(node, person))
     return { node, person: id, name }
   }
 
   /** Closed tabs keep their number and colour, too. */
-  function boatOf(node: NodeId, person: Person | undefined): BoatLook | undefined {
+  function boatOf(node: NodeId, person: Person | undefined): TabBadge | undefined {
     return person && (fleet.tabs.find((tab) => nodeOf(tab) === node)?.boat ?? fleet.boatOf?.(node, person))
   }
 
@@ -148,7 +148,7 @@
     return { ...where, person, role: 'follower', voter: true, reach: 'up', term: null, log: null }
   }
 
-  let then = $derived(fleetThen(picture, fleet, tabOf))
+  let then = $derived(clusterViewAt(picture, fleet, tabOf))
   // svelte-ignore state_referenced_locally: it is always the same function.
   ondrawn(() => then)
 
@@ -165,7 +165,7 @@
 
 {#if !whole}
   <div class="over">
-    <Choice label={WORDS.shownAs} options={waysToShow()} bind:value={shown} />
+    <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
     <span>
       <button type="button" class="button small text" disabled={!isElected} onclick={showElection}>{REAL.election}</button>
       <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{WORDS.now}</button>

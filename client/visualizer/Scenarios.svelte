@@ -10,7 +10,7 @@
   import Choice from '../ui/components/Choice.svelte'
   import PracticeRun from './PracticeRun.svelte'
   import SavedRun from './SavedRun.svelte'
-  import { GUIDE, REAL, SAYS, waysToShow, WORDS } from './messages-text.ts'
+  import { GUIDE, REAL, NARRATION, displayModes, WORDS } from './messages-text.ts'
 
   /** `scenario` is the id from the URL. An unknown id starts the first scenario. */
   let { scenario: id, onaction }: PracticeProps = $props()
@@ -53,11 +53,11 @@
   ondragover={(event) => event.dataTransfer?.types.includes('Files') && event.preventDefault()}
   {ondrop}
 />
-<svelte:head><title>{SAYS.titles[scenario.id]} · {GUIDE.practice} · Flotilla</title></svelte:head>
+<svelte:head><title>{NARRATION.titles[scenario.id]} · {GUIDE.practice} · Flotilla</title></svelte:head>
 
 <Masthead line="solid">
   {#snippet search()}<span class="slash wide">/</span><b>{GUIDE.practice}</b>{/snippet}
-  <div class="shown"><Choice label={WORDS.shownAs} options={waysToShow()} bind:value={shown} /></div>
+  <div class="shown"><Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} /></div>
   <a class="button square" href="./" aria-label={GUIDE.close}><Icon name="close" /></a>
 </Masthead>
 <input

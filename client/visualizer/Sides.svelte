@@ -3,7 +3,7 @@
   import Said from '../ui/components/UserText.svelte'
   import type { Edit, ClusterFrame } from '../../shared/trace/types.ts'
   import { partsOf } from './layout.ts'
-  import { editStanding, quoted, sideWords } from './messages-text.ts'
+  import { editStatus, quoted, describeSide } from './messages-text.ts'
 
   let { picture }: { picture: ClusterFrame } = $props()
 
@@ -15,7 +15,7 @@
       // With more than two parts, all but the first are drawn on the second side.
       const ids = nth === 0 ? part : parts.slice(1).flat()
       const edits: readonly Edit[] = picture.edits.filter(({ askedOf }) => ids.includes(askedOf)).slice(-EDITS)
-      return { words: parts.length > 1 ? sideWords(picture, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
+      return { words: parts.length > 1 ? describeSide(picture, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
     }),
   )
 </script>
@@ -26,7 +26,7 @@
       {#if words !== ''}<p class="sea">{words}</p>{/if}
       {#each edits as edit (edit.id)}
         <p class="edit" data-agreed={edit.agreed}>
-          <b><Said words={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStanding(edit)}</span>
+          <b><Said words={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
         </p>
       {/each}
     </div>

@@ -6,7 +6,7 @@
   import Said from '../ui/components/UserText.svelte'
   import { laneSpans, marksOf, rulerOf } from './lanes.ts'
   import type { Playhead } from './playhead.svelte.ts'
-  import { SAYS, seconds, WORDS } from './messages-text.ts'
+  import { NARRATION, seconds, WORDS } from './messages-text.ts'
 
   interface Props {
     film: RecordingTimeline
@@ -22,7 +22,7 @@
   const CHAR_WIDTH_PX = 8
 
   let width = $state(0)
-  let nameOf = $derived(namesOf(film.crew, SAYS))
+  let nameOf = $derived(namesOf(film.crew, NARRATION))
   let lanes = $derived(laneSpans(film, until))
   let marks = $derived(marksOf(film, until).filter(({ at }) => at <= playhead.seen))
   /** Reads `until` for reactivity: the timeline grows but stays the same object. */

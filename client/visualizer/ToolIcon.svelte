@@ -1,12 +1,12 @@
 <script module lang="ts">
-  import { PATHS, type SignName } from './icons.ts'
+  import { PATHS, type ToolIconName } from './icons.ts'
 
   const FILLED: ReadonlySet<string> = new Set(['play'])
   const HEAVY: ReadonlySet<string> = new Set(['pause', 'check'])
 </script>
 
 <script lang="ts">
-  let { name, size = 18 }: { name: SignName; size?: number } = $props()
+  let { name, size = 18 }: { name: ToolIconName; size?: number } = $props()
 </script>
 
 <svg viewBox="0 0 24 24" style:width="calc({size} * var(--dot))" style:height="calc({size} * var(--dot))" aria-hidden="true">

@@ -4,7 +4,7 @@
   import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
   import { toolsFor, type Tool } from './tools.ts'
   import Sign from './ToolIcon.svelte'
-  import type { SignName } from './icons.ts'
+  import type { ToolIconName } from './icons.ts'
   import { TOOLS } from './messages-text.ts'
 
   interface Props {
@@ -12,7 +12,7 @@
     chosen: ReadonlySet<NodeId>
     /** Whether the toolbar is expanded. On a phone it then appears at the bottom. */
     open: boolean
-    without: readonly SignName[]
+    without: readonly ToolIconName[]
     onactions: (deeds: readonly UserAction[]) => void
   }
   let { picture, chosen, open, without, onactions }: Props = $props()
@@ -26,7 +26,12 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
     const buttons = [...bar.querySelectorAll('button')]
-    const targetByKey: { readonly [key: string]: number } = { ArrowLeft: current - 1, ArrowRight: current + 1, Home: 0, End: buttons.length - 1 }
+    const targetByKey: { readonly [key: string]: number } = {
+      ArrowLeft: current - 1,
+      ArrowRight: current + 1,
+      Home: 0,
+      End: buttons.length - 1,
+    }
     const goal = targetByKey[event.key]
     if (goal === undefined) return
     event.preventDefault()

@@ -19,7 +19,7 @@
   import type { Playhead } from './playhead.svelte.ts'
   import Sentences from './Sentences.svelte'
   import Sides from './Sides.svelte'
-  import type { SignName } from './icons.ts'
+  import type { ToolIconName } from './icons.ts'
   import type { Source } from './source.ts'
   import Steps from './Steps.svelte'
   import Timeline from './Timeline.svelte'
@@ -35,7 +35,7 @@
     onactions?: ((deeds: readonly UserAction[]) => void) | undefined
     onnext?: () => void
     /** Tools to hide. */
-    without?: readonly SignName[]
+    without?: readonly ToolIconName[]
     guide?: Snippet | undefined
     /** Rendered instead of the log table. */
     side?: Snippet | undefined

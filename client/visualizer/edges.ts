@@ -3,19 +3,19 @@ import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
-export interface DrawnWay {
+export interface DiagramEdge {
   readonly from: NodeId
   readonly to: NodeId
   readonly is: 'calm' | 'live' | 'asks' | 'cut' | 'none'
 }
 
-export function waysOf({ nodes, faults }: ClusterFrame): readonly DrawnWay[] {
+export function edgesOf({ nodes, faults }: ClusterFrame): readonly DiagramEdge[] {
   return nodes.flatMap((a, nth) =>
-    nodes.slice(nth + 1).map((b): DrawnWay => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
+    nodes.slice(nth + 1).map((b): DiagramEdge => ({ from: a.id, to: b.id, is: isCut(faults, a.id, b.id) ? 'cut' : kindOf(a, b) })),
   )
 }
 
-function kindOf(a: DrawnNode, b: DrawnNode): DrawnWay['is'] {
+function kindOf(a: DrawnNode, b: DrawnNode): DiagramEdge['is'] {
   if (a.state === 'gone' || b.state === 'gone') return 'none'
   if (leads(a, b) || leads(b, a)) return 'live'
   return requestsVote(a, b) || requestsVote(b, a) ? 'asks' : 'calm'

@@ -1,7 +1,7 @@
 /** The edits on the timeline: when each node stored one, and when it learned that it was committed. */
 import type { Index, Millis, NodeId } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
-import { isPortrait } from '../../shared/trace/node-view.ts'
+import { isFullState } from '../../shared/trace/node-view.ts'
 import type { Cell } from '../../shared/trace/types.ts'
 
 export interface EditMark {
@@ -23,13 +23,13 @@ interface KnownLog {
 export function editMarks(timeline: RecordingTimeline): readonly EditMark[] {
   const marks: EditMark[] = []
   const nodes = new Map<NodeId, KnownLog>()
-  for (const { id, log, commitIndex } of timeline.pictureAt(timeline.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))
+  for (const { id, log, commitIndex } of timeline.frameAt(timeline.begins).nodes) nodes.set(id, knownFrom(log, commitIndex))
   for (const event of timeline.events) {
     if (event.is !== 'turn') continue
     const { at, node, now } = event
     const known = nodes.get(node)
     // A full node view holds entries from before tracing began, so they get no marks.
-    if (known === undefined || isPortrait(event)) {
+    if (known === undefined || isFullState(event)) {
       nodes.set(node, knownFrom(now.log ?? { first: 1, cells: [] }, now.commitIndex ?? 0))
       continue
     }

@@ -14,22 +14,22 @@ const HUES = Symbol('hues')
 const KEEPERS = Symbol('keepers')
 
 /** Sets the context, so it must be called during component initialization. `isKeeper`: whether a node runs on a server. */
-export function flyFlags(flags: Flags, hues: Hues, isKeeper: (node: NodeId) => boolean): void {
+export function setAppearanceContext(flags: Flags, hues: Hues, isKeeper: (node: NodeId) => boolean): void {
   setContext(KEEPERS, isKeeper)
   setContext(FLAGS, flags)
   setContext(HUES, hues)
 }
 
-export function flagsHere(): Flags {
+export function getFlagsContext(): Flags {
   return getContext<Flags | undefined>(FLAGS) ?? flagsOf
 }
 
-export function keepersHere(): (node: NodeId) => boolean {
+export function getKeepersContext(): (node: NodeId) => boolean {
   return getContext<((node: NodeId) => boolean) | undefined>(KEEPERS) ?? (() => false)
 }
 
-export function huesHere(): Hues {
-  const flags = flagsHere()
+export function getHuesContext(): Hues {
+  const flags = getFlagsContext()
   return getContext<Hues | undefined>(HUES) ?? ((participants) => huesOf(participants, flags(participants.map(({ person }) => person))))
 }
 

@@ -18,4 +18,4 @@ export const PATHS = {
   file: 'M6 3.5h7.5L18 8v12.5H6zM13 3.5V8.5h5',
 } as const
 
-export type SignName = keyof typeof PATHS
+export type ToolIconName = keyof typeof PATHS

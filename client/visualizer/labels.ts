@@ -1,6 +1,6 @@
 /** Places each node's label so that no edge crosses it, because messages travel along the edges. */
 import type { NodeId } from '../../shared/raft/types.ts'
-import { boatRadius, isNarrow, reefOf, type Place, type Space } from './layout.ts'
+import { nodeRadius, isNarrow, partitionAxisOf, type Place, type Space } from './layout.ts'
 
 /** A label's position. `lean` shifts it along that side: at 0 it is centred, at 1 it starts at the node's centre, at -1 it ends there. */
 export interface Side {
@@ -30,7 +30,7 @@ export interface Box {
 /** Bounding box for a name and a role of typical length. `measured`: the name's width, and the height of both lines. */
 export function boxAt(place: Place, side: Side, space: Space, measured: Space = { width: 0, height: HEIGHT_PX }): Box {
   const usual = ((isNarrow(space) ? 94 : 112) * measured.height) / HEIGHT_PX
-  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, boatRadius(space) + GAP_PX)
+  return boxOf(place, side, { width: Math.max(usual, measured.width), height: measured.height }, nodeRadius(space) + GAP_PX)
 }
 
 /** Bounding box for a label of the given size. `away`: its distance from the node's centre. */
@@ -50,12 +50,13 @@ export function sidesOf(
 ): ReadonlyMap<NodeId, Side> {
   const all = [...places.values()]
   const lines = all.flatMap((from, nth) => all.slice(nth + 1).map((to) => [from, to] as const))
-  const taken: Box[] = isParted ? [...textsIn(space)] : []
+  const taken: Box[] = isParted ? [...captionBoxes(space)] : []
   const sides = new Map<NodeId, Side>()
   for (const [id, place] of places) {
     const cost = (side: Side): number => {
       const box = boxAt(place, side, space, sizes[id])
-      const covers = taken.some((other) => meet(box, other)) || all.some((centre) => meet(box, boxAround(centre, boatRadius(space))))
+      const covers =
+        taken.some((other) => boxesOverlap(box, other)) || all.some((centre) => boxesOverlap(box, boxAround(centre, nodeRadius(space))))
       return (isOutside(box, space) || covers ? lines.length + 1 : 0) + lines.filter(([from, to]) => crosses(padded(box), from, to)).length
     }
     const best = SIDES.reduce((one, other) => (cost(other) < cost(one) ? other : one))
@@ -66,8 +67,8 @@ export function sidesOf(
 }
 
 /** The areas occupied by the captions of PartitionStatus.svelte. */
-export function textsIn({ width, height }: Space): readonly Box[] {
-  if (reefOf({ width, height }) === 'upright') return [{ left: 0, top: 0, right: width, bottom: 102 }]
+export function captionBoxes({ width, height }: Space): readonly Box[] {
+  if (partitionAxisOf({ width, height }) === 'upright') return [{ left: 0, top: 0, right: width, bottom: 102 }]
   return [
     { left: 0, top: 0, right: width / 2, bottom: 36 },
     { left: 0, top: height / 2 + 16, right: width, bottom: height / 2 + 48 },
@@ -86,7 +87,7 @@ export function boxAround({ x, y }: Place, radius: number): Box {
   return { left: x - radius, top: y - radius, right: x + radius, bottom: y + radius }
 }
 
-export function meet(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 }
 

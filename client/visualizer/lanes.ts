@@ -19,7 +19,7 @@ const SHOWN_AS: { readonly [role in NodeView['role']]: Span['is'] } = {
 
 /** One lane per node, in participant order. */
 export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly (readonly Span[])[] {
-  const { nodes } = timeline.pictureAt(timeline.begins)
+  const { nodes } = timeline.frameAt(timeline.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
   const lanes = new Map<NodeId, Span[]>(timeline.crew.map(({ node }) => [node, []]))
   for (const { id, role, state } of nodes) if (state !== 'gone') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })

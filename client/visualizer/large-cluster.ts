@@ -1,7 +1,7 @@
 /** Layout for large clusters: smaller nodes, and labels only where they cover nothing. The table lists every name. */
 import type { NodeId } from '../../shared/raft/types.ts'
-import { boxAround, boxOf, isOutside, meet, textsIn, type Box, type Side } from './labels.ts'
-import { boatRadius, reefOf, type Place, type Space } from './layout.ts'
+import { boxAround, boxOf, isOutside, boxesOverlap, captionBoxes, type Box, type Side } from './labels.ts'
+import { nodeRadius, partitionAxisOf, type Place, type Space } from './layout.ts'
 
 /** The most nodes that fit in the panel at normal size, with names and roles. */
 const SMALL_CLUSTER_MAX = 7
@@ -18,20 +18,20 @@ export const NEAR_PX = 6
 const CLOCK: Box = { left: 0, top: 0, right: 104, bottom: 20 }
 const SIDES: readonly Side[] = [0, 0.7, -0.7].flatMap((lean) => (['right', 'left', 'below', 'above'] as const).map((at) => ({ at, lean })))
 
-export function isCrowd(nodes: number): boolean {
+export function isLargeCluster(nodes: number): boolean {
   return nodes > SMALL_CLUSTER_MAX
 }
 
 /** Each node's centre, in px: on one ring, or on one ring per side of a partition. */
-export function placesInCrowd(parts: readonly (readonly NodeId[])[], space: Space): ReadonlyMap<NodeId, Place> {
+export function largeClusterPlaces(parts: readonly (readonly NodeId[])[], space: Space): ReadonlyMap<NodeId, Place> {
   const [most = [], ...rest] = parts
   const { width, height } = space
   if (rest.length === 0) {
-    const reach = Math.min(width, height) / 2 - boatRadius(space) - MARGIN_PX
-    return ringOf(most, { x: width / 2, y: height / 2 }, { width: Math.min(reach * 1.3, width / 2 - 2 * boatRadius(space)), height: reach })
+    const reach = Math.min(width, height) / 2 - nodeRadius(space) - MARGIN_PX
+    return ringOf(most, { x: width / 2, y: height / 2 }, { width: Math.min(reach * 1.3, width / 2 - 2 * nodeRadius(space)), height: reach })
   }
   const [one, other] =
-    reefOf(space) === 'upright'
+    partitionAxisOf(space) === 'upright'
       ? [
           ringOf(most, { x: width * 0.31, y: height * 0.6 }, { width: width * 0.2, height: height * 0.3 }),
           ringOf(rest.flat(), { x: width * 0.83, y: height * 0.6 }, { width: width * 0.1, height: height * 0.3 }),
@@ -60,10 +60,10 @@ function ringOf(ids: readonly NodeId[], centre: Place, reach: Space): ReadonlyMa
 }
 
 /** The largest node radius at which no two nodes touch. */
-export function radiusInCrowd(places: ReadonlyMap<NodeId, Place>, space: Space): number {
+export function largeClusterRadius(places: ReadonlyMap<NodeId, Place>, space: Space): number {
   const all = [...places.values()]
   const nearest = all.reduce((least, one, nth) => Math.min(least, ...all.slice(nth + 1).map((other) => distance(one, other))), Infinity)
-  return Math.max(RADIUS_MIN, Math.min(boatRadius(space) * 0.8, nearest * 0.36))
+  return Math.max(RADIUS_MIN, Math.min(nodeRadius(space) * 0.8, nearest * 0.36))
 }
 
 interface LabelInput {
@@ -77,17 +77,17 @@ interface LabelInput {
 }
 
 /** Positions the labels that fit, pointing as far outward as possible. */
-export function sidesInCrowd({ places, radius, sizes, notable, isParted }: LabelInput, space: Space): ReadonlyMap<NodeId, Side> {
+export function largeClusterSides({ places, radius, sizes, notable, isParted }: LabelInput, space: Space): ReadonlyMap<NodeId, Side> {
   const nodes = [...places.values()].map((place) => boxAround(place, radius))
-  const taken = [CLOCK, ...(isParted ? textsIn(space) : [])]
+  const taken = [CLOCK, ...(isParted ? captionBoxes(space) : [])]
   const sides = new Map<NodeId, Side>()
   for (const id of new Set([...notable, ...(places.size > NAMED_MAX ? [] : places.keys())])) {
     const [place, size] = [places.get(id), sizes[id]]
     if (place === undefined || size === undefined) continue
     const free = SIDES.map((side) => ({ side, box: boxOf(place, side, size, radius + NEAR_PX) }))
-      .filter(({ box }) => !isOutside(box, space) && !taken.some((other) => meet(box, other)))
+      .filter(({ box }) => !isOutside(box, space) && !taken.some((other) => boxesOverlap(box, other)))
       .toSorted((a, b) => outward(b.box, place, space) - outward(a.box, place, space))
-    const clear = free.find(({ box }) => !nodes.some((nodeBox) => meet(box, nodeBox)))
+    const clear = free.find(({ box }) => !nodes.some((nodeBox) => boxesOverlap(box, nodeBox)))
     const best = clear ?? (notable.includes(id) ? free[0] : undefined)
     if (best === undefined) continue
     sides.set(id, { ...best.side, isCrossed: true })

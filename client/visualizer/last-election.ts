@@ -13,7 +13,9 @@ export function lastElection(sentences: readonly Sentence[]): Millis | null {
   const end = sentences.findLastIndex(({ kind }) => kind === 'elected')
   if (end < 0) return null
   const lastSteady = sentences.findLastIndex((sentence, nth) => nth < end && isSteadyState(sentence))
-  const first = sentences.find((sentence, nth) => !isSteadyState(sentence) && (nth > lastSteady || sentence.at >= sentences[end]!.at - LEAD_IN_MS))
+  const first = sentences.find(
+    (sentence, nth) => !isSteadyState(sentence) && (nth > lastSteady || sentence.at >= sentences[end]!.at - LEAD_IN_MS),
+  )
   return first!.at
 }
 

@@ -16,7 +16,7 @@ export interface Space {
 }
 
 /** Orientation of the partition line: `upright` is vertical, `level` is horizontal. */
-export type Reef = 'upright' | 'level'
+export type PartitionAxis = 'upright' | 'level'
 
 const NARROW_BELOW_PX = 520
 /** Below this height, three nodes do not fit in a column. */
@@ -28,7 +28,7 @@ const BELOW_PX = 48
 const ASIDE_PX = 88
 
 /** Radius of a node's circle, in px. */
-export function boatRadius(space: Space): number {
+export function nodeRadius(space: Space): number {
   return isNarrow(space) ? (space.height < 300 ? 19 : 22) : 28
 }
 
@@ -37,7 +37,7 @@ export function isNarrow({ width }: Space): boolean {
   return width < NARROW_BELOW_PX
 }
 
-export function reefOf(space: Space): Reef {
+export function partitionAxisOf(space: Space): PartitionAxis {
   return isNarrow(space) ? 'level' : 'upright'
 }
 
@@ -74,7 +74,7 @@ export function placesOf(
   const [largest = [], ...rest] = parts
   const others = rest.flat()
   const sides =
-    reefOf(space) === 'upright'
+    partitionAxisOf(space) === 'upright'
       ? [column(largest, space, 0.06, 0.58), column(others, space, 0.68, 0.96)]
       : [row(largest, space, 0), row(others, space, 1)]
   return new Map(sides.flatMap((side) => [...side]))
@@ -82,7 +82,7 @@ export function placesOf(
 
 /** Places nodes on a ring, starting at the top. */
 function ringOf(ids: readonly NodeId[], space: Space): ReadonlyMap<NodeId, Place> {
-  const radius = boatRadius(space)
+  const radius = nodeRadius(space)
   const top = radius * ABOVE + 6
   const bottom = space.height - radius - BELOW_PX
   const across = Math.min(space.width * 0.336, space.height * 0.8, space.width / 2 - ASIDE_PX)
@@ -99,7 +99,7 @@ function ringOf(ids: readonly NodeId[], space: Space): ReadonlyMap<NodeId, Place
 
 /** Places one side of a vertical partition line in a zigzag from the top. `from` and `to` are fractions of the width. */
 function column(ids: readonly NodeId[], space: Space, from: number, to: number): ReadonlyMap<NodeId, Place> {
-  const bottom = space.height - boatRadius(space) - BELOW_PX
+  const bottom = space.height - nodeRadius(space) - BELOW_PX
   const isLow = space.height < LOW_PX
   const top = space.height * (isLow ? 0.28 : 0.36)
   return new Map(
@@ -115,9 +115,9 @@ function column(ids: readonly NodeId[], space: Space, from: number, to: number):
 
 /** Places one side of a horizontal partition line in a row, with a slight zigzag that keeps all edges visible. */
 function row(ids: readonly NodeId[], space: Space, side: 0 | 1): ReadonlyMap<NodeId, Place> {
-  const lowest = space.height - boatRadius(space) - BELOW_PX
+  const lowest = space.height - nodeRadius(space) - BELOW_PX
   // Leaves space for a label above the node.
-  const highest = boatRadius(space) + BELOW_PX - 4
+  const highest = nodeRadius(space) + BELOW_PX - 4
   const middle = side === 0 ? Math.max(highest, space.height * 0.27) : Math.min(lowest, space.height * 0.8)
   return new Map(
     ids.map((id, nth) => {

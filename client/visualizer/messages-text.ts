@@ -3,27 +3,27 @@ import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut, leaderIn } from './playback/queries.ts'
 import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
 import { sentences } from '../ui/messages/general.ts'
-import { theirs } from '../ui/messages/user-text.ts'
+import { isolate } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
-import { labTexts } from './i18n/speak.svelte.ts'
+import { visualizerTexts } from './i18n/speak.svelte.ts'
 
-export const WORDS = labTexts('viewer')
+export const WORDS = visualizerTexts('viewer')
 /** Texts for the live view of a list's real tabs. */
-export const REAL = labTexts('real')
-export const TABLE = labTexts('table')
-export const TOOLS = labTexts('tools')
-const LEGEND = labTexts('legend')
-export const MARKS = labTexts('marks')
-export const GUIDE = labTexts('guide')
-export const FILES = labTexts('files')
+export const REAL = visualizerTexts('real')
+export const TABLE = visualizerTexts('table')
+export const TOOLS = visualizerTexts('tools')
+const LEGEND = visualizerTexts('legend')
+export const MARKS = visualizerTexts('marks')
+export const GUIDE = visualizerTexts('guide')
+export const FILES = visualizerTexts('files')
 /** Narration of recordings and scenarios. */
-export const SAYS = labTexts('says')
-const ROLES = labTexts('roles')
-const STATUS = labTexts('standing')
-const OUTLINE = labTexts('outline')
-const EDITS = labTexts('edits')
+export const NARRATION = visualizerTexts('says')
+const ROLES = visualizerTexts('roles')
+const STATUS = visualizerTexts('standing')
+const OUTLINE = visualizerTexts('outline')
+const EDITS = visualizerTexts('edits')
 
-export function waysToShow(): readonly { readonly value: 'picture' | 'words'; readonly words: string }[] {
+export function displayModes(): readonly { readonly value: 'picture' | 'words'; readonly words: string }[] {
   return [
     { value: 'picture', words: WORDS.picture },
     { value: 'words', words: WORDS.words },
@@ -50,23 +50,23 @@ export function roleName(node: DrawnNode): string {
 export function quoted(sentence: string): string {
   return sentence.replaceAll(
     /([“„«「])([^”“»」]+)([”“»」])/g,
-    (_, from: string, written: string, to: string) => from + theirs(written) + to,
+    (_, from: string, written: string, to: string) => from + isolate(written) + to,
   )
 }
 
 /** The status line below a node: its role and its most relevant detail. */
-export function standing(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+export function nodeStatus(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
   return withDetail(node, detailOf(node, frame, nameOf) ?? timeLeft(node, frame))
 }
 
 /** Like `nodeStatus`, without the remaining timeout, which changes in every frame. */
-export function standingInMotion(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+export function nodeStatusWhilePlaying(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
   return withDetail(node, detailOf(node, frame, nameOf))
 }
 
 /** Like `nodeStatus`, shortened for narrow layouts by omitting "Follower", which the diagram already shows. */
-export function briefStanding(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
-  const all = standing(node, frame, nameOf)
+export function briefNodeStatus(node: DrawnNode, frame: ClusterFrame, nameOf: (id: NodeId) => string): string {
+  const all = nodeStatus(node, frame, nameOf)
   return all.length > BRIEF_MAX && roleOf(node) === 'follower' ? (detailOf(node, frame, nameOf) ?? timeLeft(node, frame)!) : all
 }
 
@@ -106,24 +106,24 @@ export function outline({ nodes }: ClusterFrame, nameOf: (id: NodeId) => string)
   return roles.length > 0 ? sentences(...roles) : OUTLINE.noLeader
 }
 
-export function editStanding({ agreed }: Edit): string {
+export function editStatus({ agreed }: Edit): string {
   return agreed ? EDITS.committed : EDITS.waits
 }
 
 /** The description of a log cell. */
-export function entryWords(index: number, { term, kind, text }: Cell, committed: boolean, stored: number, of: number): string {
+export function describeEntry(index: number, { term, kind, text }: Cell, committed: boolean, stored: number, of: number): string {
   return EDITS.entry(index, term, kind, text, stored, of, committed)
 }
 
 /** Says whether the nodes on one side of a partition can commit on their own. */
-export function sideWords(frame: ClusterFrame, side: readonly NodeId[]): string {
+export function describeSide(frame: ClusterFrame, side: readonly NodeId[]): string {
   const voters = (leaderIn(frame) ?? frame.nodes[0])?.voters ?? []
   const reachable = frame.nodes.filter(({ id, state }) => state === 'up' && side.includes(id) && voters.includes(id)).length
   return EDITS.side(reachable, voters.length, reachable > voters.length / 2)
 }
 
 /** Describes the cluster at the start of a recording. */
-export function openingWords({ nodes }: ClusterFrame, name: (id: NodeId) => string): string {
+export function describeOpening({ nodes }: ClusterFrame, name: (id: NodeId) => string): string {
   if (nodes.length === 0) return OUTLINE.nobody
   const leader = nodes.find(({ role, state }) => role === 'leader' && state === 'up')
   if (leader !== undefined) return sentences(OUTLINE.count(nodes.length), OUTLINE.leads(name(leader.id), leader.term))
@@ -133,7 +133,7 @@ export function openingWords({ nodes }: ClusterFrame, name: (id: NodeId) => stri
 }
 
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
-export function messageWords(is: MessageKind): string {
+export function messageLabel(is: MessageKind): string {
   const words = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
   return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : words[is]
 }

@@ -15,7 +15,7 @@ export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'en
 const REPLICATION_KINDS: readonly MessageKind[] = ['beat', 'entries', 'stored']
 
 /** The message kinds in the legend, apart from votes. Common kinds stay listed, so that the legend does not flicker. */
-export function explained({ nodes, flights }: ClusterFrame): readonly MessageKind[] {
+export function legendKinds({ nodes, flights }: ClusterFrame): readonly MessageKind[] {
   const inFlight = new Set(flights.map(kindOf))
   const hasLeader = nodes.some(({ state, role }) => state === 'up' && role === 'leader')
   const replication = hasLeader || REPLICATION_KINDS.some((kind) => inFlight.has(kind)) ? REPLICATION_KINDS : []

@@ -6,7 +6,7 @@
 import type { Millis } from '../../shared/raft/types.ts'
 import type { Sentence } from './playback/narrator.ts'
 import type { ClusterFrame } from '../../shared/trace/types.ts'
-import type { Source, FilmStop } from './source.ts'
+import type { Source, PlaybackStop } from './source.ts'
 
 const SHOWN_MS = 600
 const LEADERLESS_GAP_MS = 2_000
@@ -51,7 +51,7 @@ export class Playhead {
 
   readonly picture = $derived.by((): ClusterFrame => {
     void this.#source.until
-    return this.#source.film.pictureAt(this.#at)
+    return this.#source.film.frameAt(this.#at)
   })
 
   get at(): Millis {
@@ -232,7 +232,7 @@ export class Playhead {
 
   /** Advances to a time through all stops before it. Returns true if playback ends at one of them. */
   #advance(to: Millis): boolean {
-    let next: FilmStop | undefined
+    let next: PlaybackStop | undefined
     while ((next = this.#source.stops[this.#stop + 1]) !== undefined && next.at <= to) {
       this.#reach(this.#stop + 1, next.at)
       if (next.halts || (this.#runs === 'to-next' && this.#stop >= this.#goal)) return true

@@ -3,20 +3,20 @@ import type { Millis } from '../../shared/raft/types.ts'
 import { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'
 import type { Recording } from '../../shared/trace/types.ts'
-import type { Source, FilmStop } from './source.ts'
-import { Story } from './story.ts'
+import type { Source, PlaybackStop } from './source.ts'
+import { RecordingTranscript } from './story.ts'
 
 export class SavedSource implements Source {
   readonly film: RecordingTimeline
   readonly until: Millis
   readonly told: readonly Sentence[]
-  readonly stops: readonly FilmStop[]
+  readonly stops: readonly PlaybackStop[]
   readonly isWhole = true
 
   constructor(recording: Recording) {
     this.film = new RecordingTimeline(recording)
     this.until = this.film.ends
-    const story = new Story(this.film, null)
+    const story = new RecordingTranscript(this.film, null)
     story.read()
     const { told, stops } = story.until(this.until)
     this.told = told

@@ -9,7 +9,7 @@ export interface Source {
   /** The time up to which the timeline is complete. A rune, so that views update with it. */
   readonly until: Millis
   /** All times with something new to read, in order. The first is the start of the timeline. */
-  readonly stops: readonly FilmStop[]
+  readonly stops: readonly PlaybackStop[]
   readonly told: readonly Sentence[]
   /** The recording is complete and will not grow. */
   readonly isWhole?: true
@@ -17,7 +17,7 @@ export interface Source {
   want(at: Millis): void
 }
 
-export interface FilmStop {
+export interface PlaybackStop {
   readonly at: Millis
   /** The index in `told` of the current sentence. */
   readonly sentence: number

@@ -2,53 +2,53 @@
 import type { Millis } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import { namesOf, type NodeNames } from './playback/node-names.ts'
-import { Lesson, type Stage } from './practice/scenario-progress.ts'
+import { ScenarioProgress, type ReachedStep } from './practice/scenario-progress.ts'
 import type { Scenario } from './practice/scenario-steps.ts'
 import { Narrator, type Sentence } from './playback/narrator.ts'
 import type { ClusterFrame } from '../../shared/trace/types.ts'
-import type { FilmStop } from './source.ts'
-import { openingWords, SAYS } from './messages-text.ts'
+import type { PlaybackStop } from './source.ts'
+import { describeOpening, NARRATION } from './messages-text.ts'
 
 /** A scenario step that begins at most this long before a sentence is shown together with it. */
 const TOGETHER_MS: Millis = 40
 
 /** Follows a growing timeline. A replaced timeline needs a new instance. */
-export class Story {
+export class RecordingTranscript {
   readonly #timeline: RecordingTimeline
   readonly #began: ClusterFrame
   readonly #name: NodeNames
   readonly #narrator: Narrator
-  readonly #progress: Lesson
+  readonly #progress: ScenarioProgress
   /** How many of the timeline's events have been processed. */
   #read: number
 
   /** With a null `scenario`, there are sentences but no steps. */
   constructor(timeline: RecordingTimeline, scenario: Scenario | null) {
     this.#timeline = timeline
-    this.#began = timeline.pictureAt(timeline.begins)
+    this.#began = timeline.frameAt(timeline.begins)
     this.#read = timeline.count - timeline.events.length
-    this.#name = namesOf(timeline.crew, SAYS)
-    this.#narrator = new Narrator(timeline.crew, this.#began, SAYS)
-    this.#progress = new Lesson(scenario?.steps ?? [], this.#name, this.#began, SAYS)
+    this.#name = namesOf(timeline.crew, NARRATION)
+    this.#narrator = new Narrator(timeline.crew, this.#began, NARRATION)
+    this.#progress = new ScenarioProgress(scenario?.steps ?? [], this.#name, this.#began, NARRATION)
   }
 
-  get chapters(): readonly Stage[] {
+  get chapters(): readonly ReachedStep[] {
     return this.#progress.stages
   }
 
   /** Processes the timeline's new events. The last sentence may still change. */
   read(): void {
     for (const event of this.#timeline.since(this.#read)) {
-      this.#narrator.hear(event)
-      this.#progress.hear(event)
+      this.#narrator.handleEvent(event)
+      this.#progress.handleEvent(event)
     }
     this.#read = this.#timeline.count
   }
 
   /** The sentences and playback stops up to that time. */
-  until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly FilmStop[] } {
+  until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly PlaybackStop[] } {
     const told: Sentence[] = []
-    const stops: FilmStop[] = []
+    const stops: PlaybackStop[] = []
     const sentences = [openingOf(this.#began, this.#name), ...this.#narrator.sentences]
     const chapters = this.chapters.slice(1).map(({ since }, nth) => ({ at: snapToSentence(since, sentences), chapter: nth + 1 }))
     let chapter = 0
@@ -80,5 +80,5 @@ function snapToSentence(at: Millis, told: readonly Sentence[]): Millis {
 
 /** The sentence that describes the first frame. */
 function openingOf(frame: ClusterFrame, name: NodeNames): Sentence {
-  return { at: frame.at, text: openingWords(frame, name), nodes: [], kind: 'leader' }
+  return { at: frame.at, text: describeOpening(frame, name), nodes: [], kind: 'leader' }
 }

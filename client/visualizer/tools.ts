@@ -2,10 +2,10 @@
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 import { TOOLS } from './messages-text.ts'
-import type { SignName } from './icons.ts'
+import type { ToolIconName } from './icons.ts'
 
 export interface Tool {
-  readonly sign: SignName
+  readonly sign: ToolIconName
   readonly words: string
   /** Empty if the tool cannot be used on these nodes. */
   readonly deeds: readonly UserAction[]

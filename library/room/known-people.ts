@@ -20,7 +20,7 @@ interface RememberedNames {
   readonly people: Readonly<Record<string, KnownPerson>>
 }
 
-export class Names {
+export class KnownPeople {
   readonly #notes: Notes
   readonly #room: string
   #people: Readonly<Record<string, KnownPerson>>
@@ -37,7 +37,7 @@ export class Names {
   }
 
   /** Records the people behind the connected peers, and drops nodes that are no longer members. */
-  note(peers: readonly PeerTab[], members: ReadonlySet<string>, nameOf: (peer: PeerTab) => string | undefined): void {
+  update(peers: readonly PeerTab[], members: ReadonlySet<string>, nameOf: (peer: PeerTab) => string | undefined): void {
     const met = peers.flatMap((peer) => {
       const [name, { id }] = [nameOf(peer), peer.hello.person]
       return peer.hello.hosted.map(({ node }) => [node, name === undefined ? { id } : { id, name }] as const)

@@ -22,7 +22,7 @@ export function linkTo(secret: string): string {
  * Pins the room's secret in the page's URL, also after in-page navigation. If the user enters another room's link, the page reloads.
  * Returns a function that stops this.
  */
-export function nameInAddress(secret: string): () => void {
+export function pinSecretInUrl(secret: string): () => void {
   const writeSecret = (): void => history.replaceState(history.state, '', `#${secret}`)
   const changed = (): void => {
     const other = location.hash.slice(1)

@@ -60,6 +60,6 @@ export class NodeMember {
     proposals.inherit(stopped.client.proposals)
     proposals.restored(replica, host.options.clock.now())
     host.propose()
-    this.#member.goOn()
+    this.#member.forceWhenPossible()
   }
 }

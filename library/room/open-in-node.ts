@@ -1,28 +1,28 @@
 /** `openRoom` in Node, for an app's own always-on server, a bot or a test. The member reaches its peers through the signaling server. */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
-import { introducedAt } from '../../shared/adapters/signaling-client.ts'
+import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
-import { seatedBy } from '../../server/keeper/local-signaling.ts'
+import { localSignaling } from '../../server/keeper/local-signaling.ts'
 import { ServerMember } from '../../server/keeper/headless-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
-import { openRoomIn, type RoomPlace, type SomeOptions } from './open.ts'
-import type { SomeRoom } from './room-handle.ts'
+import { openRoomIn, type RoomEnvironment, type UntypedRoomOptions } from './open.ts'
+import type { UntypedRoom } from './room-handle.ts'
 import { serverFolder } from './server-address.ts'
 import type { OpenRoom } from './types.ts'
 
-export const openRoom: OpenRoom = (options) => open(options as unknown as SomeOptions) as Promise<never>
+export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
 
-async function open(options: SomeOptions): Promise<SomeRoom> {
+async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { link = '', server = ROOMS, folder } = options
   const { page, secret } = readAddress(link)
   const url = typeof server === 'string' ? serverFolder(server, page) : page
   const { opening, latest, note, close } = folder === undefined ? inMemory(secret === null) : await inFolder(folder)
   const { ports } = opening
-  const place: RoomPlace = {
+  const place: RoomEnvironment = {
     ports,
     notes: new Map(),
     server: url,
@@ -31,10 +31,10 @@ async function open(options: SomeOptions): Promise<SomeRoom> {
     async open(about, begin) {
       const signalingOptions =
         typeof server === 'string'
-          ? { introduceBy: introducedAt(url, ports.clock), isInServer: false }
-          : { introduceBy: (request: JoinRequest) => seatedBy(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
+          ? { introduceBy: signalingAt(url, ports.clock), isInServer: false }
+          : { introduceBy: (request: JoinRequest) => localSignaling(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
       const start: StartMember = (storage, inTrouble) =>
-        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, inTrouble, opening: storage }, begin)
+        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure: inTrouble, opening: storage }, begin)
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
       return {

@@ -7,22 +7,22 @@ import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { roomKind } from '../../shared/room/recovery-strategy.ts'
-import { Names, type Notes } from './known-people.ts'
-import { RoomHandle, type SomeRoom } from './room-handle.ts'
+import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { KnownPeople, type Notes } from './known-people.ts'
+import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
 import { Presence } from './presence.ts'
 import type { Command, RoomOptions } from './types.ts'
-import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
+import { createSeededNode, storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { mintSecret } from '../../shared/wire/share-link.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
 
-export type SomeOptions = RoomOptions<object, Record<string, Command<object>>, object>
+export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object>
 export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
-export type AboutRoom = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
+export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
 
 /** The page or process that opens a room. */
-export interface RoomPlace {
+export interface RoomEnvironment {
   readonly ports: SupervisorPorts
   readonly notes: Notes
   /** The folder of the signaling server, with a slash at the end. */
@@ -31,7 +31,7 @@ export interface RoomPlace {
   readonly secret: string | null
   linkTo(secret: string): string
   /** `begin` may be passed an additional change listener. */
-  open(about: AboutRoom, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
+  open(about: RoomOpening, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
 }
 
 /** `client` is replaced if the member restarts (O9). */
@@ -45,7 +45,7 @@ const SERVER_WITHIN_MS = 10_000
 /** Rooms retain a longer log tail, because reconciling two clusters replays commands from the log. */
 const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
 
-export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promise<SomeRoom> {
+export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { ports, notes, server } = place
   const { clock, registry } = ports
   const rules = rulesOf(options, () => clock.wall())
@@ -59,7 +59,7 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
       handle?.changed()
       changed?.()
     }
-    return new ClusterClient(given, roomKind(replication, rules, me), { changed: notify }).begin()
+    return new ClusterClient(given, roomRecoveryStrategy(replication, rules, me), { changed: notify }).begin()
   })
   let hasLeft = false
   const end = (): Promise<void> => {
@@ -76,22 +76,21 @@ export async function openRoomIn(place: RoomPlace, options: SomeOptions): Promis
     shown,
     me,
     clock,
-    names: new Names(notes, opened.room),
+    names: new KnownPeople(notes, opened.room),
     link,
     leave: end,
   })
   clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))
-  await handle.arrived()
+  await handle.waitForState()
   return handle.room
 }
 
-function rulesOf({ commands, version = 1, upgrade }: SomeOptions, wall: () => number): Rules {
+function rulesOf({ commands, version = 1, upgrade }: UntypedRoomOptions, wall: () => number): Rules {
   if (!Number.isSafeInteger(version) || version < 1) throw new Error(`\`version\` is ${version}. Count from 1 in whole numbers.`)
   const wrong = Object.entries(commands).find(([name, command]) => name === '' || typeof command !== 'function')
   if (wrong !== undefined) throw new Error(`The command "${wrong[0]}" is no function with a name.`)
   return { version, commands, upgrade, wall }
 }
-
 
 /** Stores a new room, and only then returns the secret of its link. */
 async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: unknown): Promise<string> {
@@ -100,10 +99,10 @@ async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: u
     throw new Error(
       'This browser stores nothing for this page, so it cannot begin a room. Open the page by https or at localhost, and allow its data.',
     )
-  const secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
+  const secret = createSecret(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   replica.begin(start, Math.round(clock.wall()))
-  const created = await storeFounder({ ...ports, room }, { cluster: randomId() }, (identity) => beginWith(disk, identity, replica))
+  const created = await storeFirstNode({ ...ports, room }, { cluster: randomId() }, (identity) => createSeededNode(disk, identity, replica))
   if (created?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: created?.error })
   remembered.set(room, created.value)
   return secret

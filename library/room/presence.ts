@@ -37,7 +37,7 @@ export class Presence {
   }
 
   /** Schedules a call of `announce`, at most ten times a second. */
-  tell(clock: Clock, announce: () => void): void {
+  schedule(clock: Clock, announce: () => void): void {
     if (this.#isDue) return
     this.#isDue = true
     clock.wake(Math.max(clock.now(), this.#announcedAt + MIN_INTERVAL), () => {

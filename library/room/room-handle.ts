@@ -1,25 +1,25 @@
 /** Implements the public `Room` object: runs commands and notifies listeners of changes. */
-import { isLed } from '../../shared/host/hosted-nodes.ts'
+import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 import { call, type Rules } from '../../shared/room/room-replica.ts'
-import { packGiven, type RoomAnswer } from '../../shared/room/payload.ts'
-import type { Names } from './known-people.ts'
+import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
+import type { KnownPeople } from './known-people.ts'
 import type { Presence } from './presence.ts'
-import { RoomViewBuilder, type RoomLife, type RoomView } from './view.ts'
+import { RoomViewBuilder, type RoomClientApi, type RoomView } from './view.ts'
 import type { Room } from './types.ts'
 
-export type SomeRoom = Room<object, object, object>
-type Listener = (room: SomeRoom) => void
-type RoomMethods = Omit<SomeRoom, keyof RoomView>
+export type UntypedRoom = Room<object, object, object>
+type Listener = (room: UntypedRoom) => void
+type RoomMethods = Omit<UntypedRoom, keyof RoomView>
 
-export interface InUse {
-  readonly client: RoomLife & { submit(bytes: Uint8Array): Promise<RoomAnswer>; forceNewCluster(): Promise<boolean> }
+export interface RoomHandleOptions {
+  readonly client: RoomClientApi & { submit(bytes: Uint8Array): Promise<RoomAnswer>; forceNewCluster(): Promise<boolean> }
   readonly rules: Rules
   readonly start: unknown
   readonly clock: Clock
-  readonly names: Names
+  readonly names: KnownPeople
   readonly link: string
   /** This user's person id. `shown` is their presence. */
   readonly me: string
@@ -31,20 +31,20 @@ export interface InUse {
 const STATE_WITHIN_MS = 1_000
 
 export class RoomHandle {
-  readonly room: SomeRoom
-  readonly #options: InUse
+  readonly room: UntypedRoom
+  readonly #options: RoomHandleOptions
   readonly #viewBuilder: RoomViewBuilder
   readonly #methods: RoomMethods
   readonly #listeners = new Set<Listener>()
   /** The view and the frozen room that listeners last received. */
-  #published: { readonly seen: RoomView; readonly room: SomeRoom }
+  #published: { readonly seen: RoomView; readonly room: UntypedRoom }
   /** The cached view, null after a change. Cached because apps read the room's getters many times per render. */
   #cachedView: RoomView | null = null
   #isDue = false
   #isUpgrading = false
   #hasLeft = false
 
-  constructor(options: InUse) {
+  constructor(options: RoomHandleOptions) {
     const { rules, link } = options
     this.#options = options
     this.#viewBuilder = new RoomViewBuilder(options, () => this.changed())
@@ -78,7 +78,7 @@ export class RoomHandle {
   }
 
   /** Resolves when the room's state is known, or after `STATE_WITHIN_MS`. */
-  async arrived(): Promise<void> {
+  async waitForState(): Promise<void> {
     const { clock, client } = this.#options
     let unsubscribe = (): void => {}
     await new Promise<void>((resolve) => {
@@ -89,12 +89,12 @@ export class RoomHandle {
   }
 
   #view(): RoomView {
-    return (this.#cachedView ??= this.#viewBuilder.look())
+    return (this.#cachedView ??= this.#viewBuilder.view())
   }
 
-  #snapshot(): { readonly seen: RoomView; readonly room: SomeRoom } {
+  #snapshot(): { readonly seen: RoomView; readonly room: UntypedRoom } {
     const seen = this.#view()
-    return { seen, room: Object.freeze({ ...this.#methods, ...seen }) as SomeRoom }
+    return { seen, room: Object.freeze({ ...this.#methods, ...seen }) as UntypedRoom }
   }
 
   #subscribe(listener: Listener): () => void {
@@ -115,7 +115,7 @@ export class RoomHandle {
   #show(more: object): void {
     const { shown, clock, client } = this.#options
     shown.add(more)
-    shown.tell(clock, () => client.host.resendHello())
+    shown.schedule(clock, () => client.host.resendHello())
     this.changed()
   }
 
@@ -123,7 +123,7 @@ export class RoomHandle {
     if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
     const { me: by, rules, client } = this.#options
     const argument = plain(given, 'argument')
-    const bytes = packGiven({ name, argument, by, version: rules.version })
+    const bytes = packCall({ name, argument, by, version: rules.version })
     if (bytes.length > LIMITS.entryBytes)
       throw new Unfit(
         `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
@@ -150,9 +150,9 @@ export class RoomHandle {
   /** If the state has an older version, submits the nameless command that makes the leader run `upgrade`. */
   #upgrade(): void {
     const { client, rules, me } = this.#options
-    if (this.#isUpgrading || !client.replica.isOutdated || !isLed(client.host.main)) return
+    if (this.#isUpgrading || !client.replica.isOutdated || !hasKnownLeader(client.host.main)) return
     this.#isUpgrading = true
-    void client.submit(packGiven({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
+    void client.submit(packCall({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
       if (isRefused === 1) throwAsync(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
     })
   }
@@ -166,16 +166,16 @@ function throwAsync(error: unknown): void {
 }
 
 /** The live room object, whose getters always return the newest view. */
-function roomOf(methods: RoomMethods, getView: () => RoomView): SomeRoom {
+function roomOf(methods: RoomMethods, getView: () => RoomView): UntypedRoom {
   const parts = ['state', 'optimistic', 'people', 'waiting'] as const
   const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
-  return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as SomeRoom
+  return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as UntypedRoom
 }
 
 type RunCommand = (name: string, argument?: unknown) => Promise<unknown>
 
 /** Builds `room.do`. Calling an unknown command rejects with the names of the known ones. */
-function commandProxy(commands: Rules['commands'], run: RunCommand): SomeRoom['do'] {
+function commandProxy(commands: Rules['commands'], run: RunCommand): UntypedRoom['do'] {
   const names = Object.keys(commands)
   const known = Object.fromEntries(names.map((name) => [name, (argument: unknown = null) => run(name, argument)]))
   const unknown = (name: string) => (): Promise<never> =>

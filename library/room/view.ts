@@ -1,6 +1,6 @@
 /** Builds the app's view of a room. Unchanged parts keep their object identity, so the app need not render them again. */
 import type { Host } from '../../shared/host/host.ts'
-import { isLed } from '../../shared/host/hosted-nodes.ts'
+import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { Proposals } from '../../shared/host/proposals.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
@@ -12,11 +12,11 @@ import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import { compare, patched } from '../../shared/room/patch.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Device } from '../../shared/wire/hello.ts'
-import type { Names } from './known-people.ts'
+import type { KnownPeople } from './known-people.ts'
 import type { Waiting } from './types.ts'
 
 /** The parts of the room's cluster client that the view reads. */
-export interface RoomLife {
+export interface RoomClientApi {
   readonly replica: RoomReplica
   readonly proposals: Proposals<RoomAnswer>
   readonly host: Host
@@ -32,9 +32,9 @@ export interface RoomView {
 }
 
 interface ViewOptions {
-  readonly client: RoomLife
+  readonly client: RoomClientApi
   readonly clock: Clock
-  readonly names: Names
+  readonly names: KnownPeople
   /** Shown until the room's own state is known. */
   readonly start: unknown
   /** This user's person id. `shown` is their presence. */
@@ -62,7 +62,7 @@ export class RoomViewBuilder {
     this.#view = { state: start, optimistic: start, people: [], waiting: null }
   }
 
-  look(): RoomView {
+  view(): RoomView {
     const { client, start } = this.#options
     const { replica, proposals } = client
     const state = replica.lastApplied === 0 ? start : replica.agreed
@@ -99,7 +99,7 @@ export class RoomViewBuilder {
       const { person, seen, device, shows } = peer.hello
       if (isPerson(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
     }
-    if (main !== null) names.note(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
+    if (main !== null) names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
     const own = isPerson(client.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
     return [...own, ...[...others].map(([id, peer]) => ({ ...presenceOf(peer), id, isMe: false }))]
   }
@@ -113,7 +113,7 @@ export class RoomViewBuilder {
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || lack !== null) return { for: 'storage' }
     const now = clock.now()
-    if (isLed(main)) this.#leaderlessSince = null
+    if (hasKnownLeader(main)) this.#leaderlessSince = null
     else if (this.#leaderlessSince === null) {
       this.#leaderlessSince = now
       clock.wake(now + LEADERLESS_TIMEOUT, this.#changed)

@@ -6,7 +6,7 @@ import { pathOf } from './static-site.ts'
 import type { SocketServer } from '../signaling/socket-server.ts'
 
 interface HealthOptions extends Pick<MetricSources, 'service' | 'problems' | 'failures'> {
-  readonly switchboard: SocketServer
+  readonly socketServer: SocketServer
 }
 
 export class Health {
@@ -14,10 +14,10 @@ export class Health {
   readonly #metrics: Metrics
   readonly #startedAt = Date.now()
   /** True while the server shuts down and its tabs move to another server. */
-  isEnding = false
+  isShuttingDown = false
 
   constructor(options: HealthOptions) {
-    const { switchboard: socketServer } = options
+    const { socketServer } = options
     this.#options = options
     this.#metrics = metricsOf({ ...options, rooms: socketServer.rooms, counts: () => socketServer.counts() })
   }
@@ -26,22 +26,22 @@ export class Health {
    * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with `?strict`: a restart
    * fixes none of them, and a failing probe would take signaling away from every list.
    */
-  answer(request: IncomingMessage, response: ServerResponse): boolean {
+  handle(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request)
     if (path === '/metrics') void this.#serveMetrics(response)
     else if (path === '/healthz' || path === '/readyz') {
       const problems = this.#options.problems.current
       const ok = Object.keys(problems).length === 0
       const passes = ok || !/[?&]strict(?:[=&]|$)/.test(request.url ?? '')
-      const ready = passes && !this.isEnding
-      if (path === '/healthz') answerJson(response, { ok, problems, ...this.#state() }, passes ? 200 : 503)
-      else answerJson(response, ok ? { ready } : { ready, problems }, ready ? 200 : 503)
+      const ready = passes && !this.isShuttingDown
+      if (path === '/healthz') sendJson(response, { ok, problems, ...this.#state() }, passes ? 200 : 503)
+      else sendJson(response, ok ? { ready } : { ready, problems }, ready ? 200 : 503)
     } else return false
     return true
   }
 
   #state(): object {
-    const { switchboard: socketServer } = this.#options
+    const { socketServer } = this.#options
     const { rooms } = socketServer
     const seconds = Math.floor((Date.now() - this.#startedAt) / 1_000)
     const failures = Object.fromEntries([...this.#options.failures].filter(([, count]) => count > 0))
@@ -54,6 +54,6 @@ export class Health {
   }
 }
 
-export function answerJson(response: ServerResponse, value: object, status = 200): void {
+export function sendJson(response: ServerResponse, value: object, status = 200): void {
   response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(`${JSON.stringify(value)}\n`)
 }

@@ -5,7 +5,7 @@ import type { AddressInfo, Server as TcpServer, Socket } from 'node:net'
 import type { Certificate } from './certificate.ts'
 import { HTTPS_CONNECTION } from '../tcp-limits.ts'
 
-export interface SecureWay {
+export interface HttpsListener {
   readonly port: number
   close(): Promise<void>
 }
@@ -16,9 +16,9 @@ export interface HttpsOptions extends Certificate {
 }
 
 /** Passes all https requests to `http`. Rejects if the port is not available or the certificate is invalid. */
-export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOptions, host: string | undefined): Promise<SecureWay> {
+export async function openHttps(http: HttpServer, { port, cert, key }: HttpsOptions, host: string | undefined): Promise<HttpsListener> {
   const https = createServer({ cert, key, keepAliveTimeout: http.keepAliveTimeout })
-  const closeSockets = socketsOf(https)
+  const closeSockets = trackSockets(https)
   for (const event of ['request', 'upgrade', 'clientError']) https.on(event, (...args) => void http.emit(event, ...args))
   https.on('connection', (socket) => void http.emit(HTTPS_CONNECTION, socket))
   await new Promise<void>((resolve, reject) => {
@@ -44,7 +44,7 @@ const CLOSE_TIMEOUT_MS = 1_000
  * Tracks the server's sockets. The returned function waits for the server to close, and destroys the sockets if that takes too long: a
  * sleeping phone never answers the close handshake.
  */
-export function socketsOf(server: TcpServer): (ended: Promise<void>) => Promise<void> {
+export function trackSockets(server: TcpServer): (ended: Promise<void>) => Promise<void> {
   const sockets = new Set<Socket>()
   server.on('connection', (socket: Socket) => {
     sockets.add(socket)
@@ -60,7 +60,7 @@ export function socketsOf(server: TcpServer): (ended: Promise<void>) => Promise<
 }
 
 /** Strips the path prefix `folder`, which ends in a slash, from requests. Some proxies have already stripped it. */
-export function takeOff(folder: string, http: HttpServer): void {
+export function stripPathPrefix(folder: string, http: HttpServer): void {
   const strip = (request: IncomingMessage): void => {
     if (request.url?.startsWith(folder) === true) request.url = request.url.slice(folder.length - 1)
   }
@@ -76,7 +76,7 @@ interface ListenTarget {
 }
 
 /** Explains a listen error to the operator. */
-export function whyNoPort(error: unknown, { setting, port, host }: ListenTarget): string {
+export function describeListenError(error: unknown, { setting, port, host }: ListenTarget): string {
   const code = error instanceof Error && 'code' in error ? error.code : null
   if (code === 'EADDRINUSE') return `another program uses port ${port}. ${setting} can name another one`
   if (code === 'EACCES') return `this user may not open port ${port}. ${setting} can name one from 1024 on`

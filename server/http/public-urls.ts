@@ -37,7 +37,7 @@ interface ListenAddress {
 }
 
 /** The URLs at which other devices can open the page, best first. Do not cache the result: the computer may change networks. */
-export function addressesOutside({ host, publicUrl, port, httpsPort }: ListenAddress): readonly string[] {
+export function publicUrls({ host, publicUrl, port, httpsPort }: ListenAddress): readonly string[] {
   if (publicUrl !== undefined) return [publicUrl]
   return publicHosts(host).map((name) => (httpsPort === null ? `http://${name}:${port}/` : `https://${name}:${httpsPort}/`))
 }
@@ -46,7 +46,7 @@ const isWildcard = (host: string | undefined): boolean => host === undefined || 
 const inUrl = (host: string): string => (isIP(host) === 6 ? `[${host}]` : host)
 
 /** The URL for this computer. Prefers localhost, the only secure context without a certificate. */
-export function addressHere({ host, port }: Pick<ListenAddress, 'host' | 'port'>): string {
+export function localUrl({ host, port }: Pick<ListenAddress, 'host' | 'port'>): string {
   return `http://${host === undefined || isWildcard(host) ? 'localhost' : inUrl(host)}:${port}/`
 }
 
@@ -90,7 +90,7 @@ export function reachable(networks: Interfaces): readonly string[] {
  * True if the request comes from a page that was opened on this computer under one of its own names. False for requests through a local
  * proxy, and for other sites whose name points here (DNS rebinding).
  */
-export function isFromHere({ socket, headers }: IncomingMessage): boolean {
+export function isLocalRequest({ socket, headers }: IncomingMessage): boolean {
   const { localPort, remoteAddress = '' } = socket
   const own = Object.values(interfaces()).flatMap((networks = []) => networks.map(({ address }) => address))
   const address = remoteAddress.replace(/^::ffff:/, '')

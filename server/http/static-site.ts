@@ -130,7 +130,11 @@ function readAssets(dist: string, settings: PageSettings): ReadonlyMap<string, A
     const path = `/${relative(dist, file).split(sep).join('/')}`
     if (path.endsWith(BROTLI)) continue
     const body = readFileSync(file)
-    const asset = readAsset(path === '/index.html' ? injectSettings(body, settings) : body, path, files.includes(file + BROTLI) ? file + BROTLI : null)
+    const asset = readAsset(
+      path === '/index.html' ? injectSettings(body, settings) : body,
+      path,
+      files.includes(file + BROTLI) ? file + BROTLI : null,
+    )
     assets.set(path, asset)
     if (path.endsWith('/index.html')) assets.set(path.slice(0, -'index.html'.length), asset)
   }
@@ -205,7 +209,7 @@ function acceptedEncodings({ headers }: IncomingMessage): readonly string[] {
  * The redirect target for a share link whose `#` was percent-encoded, or null for any other URL. Browsers send the secret in such a URL, so
  * the response is not cached and the server writes the secret nowhere. `folder` ends in a slash.
  */
-export function withItsHash(url: string, folder: string): string | null {
+export function encodedHashRedirect(url: string, folder: string): string | null {
   const hash = /%(?:25)*23/.exec(url)
   if (hash === null) return null
   const before = url.slice(0, hash.index)

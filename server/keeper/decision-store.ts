@@ -2,7 +2,7 @@
 import type { Millis } from '../../shared/host/ports.ts'
 import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import { isDecisionNumber } from '../../shared/signaling.ts'
-import { STOP_LASTS } from '../signaling/virtual-peers.ts'
+import { STOP_TTL } from '../signaling/virtual-peers.ts'
 import type { KeeperStorage, KeyChange } from './storage.ts'
 
 /**
@@ -73,7 +73,7 @@ export class DecisionStore {
     const stops = [...this.#decisions]
       .filter(([, { on, remains }]) => !on && remains !== 'pending')
       .toSorted(([, a], [, b]) => Number(b.remains === 'erased') - Number(a.remains === 'erased') || b.storedAt - a.storedAt)
-    return stops.filter(([, { storedAt }], place) => place >= this.#stopsMax || Date.now() - storedAt >= STOP_LASTS)
+    return stops.filter(([, { storedAt }], place) => place >= this.#stopsMax || Date.now() - storedAt >= STOP_TTL)
   }
 }
 

@@ -48,7 +48,7 @@ export class KeeperDisk implements Disk {
   }
 
   remove(node: NodeId): Promise<void> {
-    return this.#storage.inTurn(node, async () => {
+    return this.#storage.serialized(node, async () => {
       const keys = await this.#storage.keysUnder(journalOf(node))
       await this.#storage.write(keys.map((key) => ({ type: 'del', key: journalOf(node) + key })))
     })
@@ -60,7 +60,7 @@ export class KeeperDisk implements Disk {
       if (error instanceof CallbackError) throw error.cause
       return { ok: false, error: saveErrorOf(error) }
     }
-    return this.#storage.inTurn(node, () => run().catch(failed))
+    return this.#storage.serialized(node, () => run().catch(failed))
   }
 }
 
@@ -109,7 +109,7 @@ class KeeperJournal implements Journal {
   async #add(first: number, given: readonly Uint8Array[], outdated: readonly number[]): Promise<Result<null, SaveError>> {
     if (!this.#isOpen) return { ok: false, error: { type: 'aborted', why: 'the journal is closed' } }
     const records = given.map((record) => record.slice()) // Copied, because the caller may change its buffer afterwards.
-    return this.#storage.inTurn(this.#node, async () => {
+    return this.#storage.serialized(this.#node, async () => {
       try {
         const stored = await Promise.all(records.map((_, k) => this.#storage.get(keyOf(this.#node, first + k))))
         const isStored = this.#lastWriteFailed && stored.every((one, k) => one !== undefined && isSame(one, records[k]!))

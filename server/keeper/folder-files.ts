@@ -42,7 +42,8 @@ export async function inspectFolder(folder: string): Promise<FolderContents> {
   const database = own.includes('CURRENT') ? 'present' : own.every((name) => UNFINISHED.test(name)) ? 'none' : 'incomplete'
   // Earlier releases created their database beside other files, and such a folder must still open.
   const refused = database === 'none' ? foreign : foreign.filter((name) => LEVELDB_NAMES.test(name))
-  if (refused.length > 0) throw new Error(`it has files that are not Flotilla's (${listFirstFew(refused)}). Move them, or name an empty folder`)
+  if (refused.length > 0)
+    throw new Error(`it has files that are not Flotilla's (${listFirstFew(refused)}). Move them, or name an empty folder`)
   return { database, own, foreign }
 }
 
@@ -109,7 +110,8 @@ async function setAside(folder: string, reason: string): Promise<string> {
     await rm(aside, { recursive: true })
     throw new FolderInUse()
   }
-  for (const name of await readdir(folder)) if (LEVELDB_NAMES.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
+  for (const name of await readdir(folder))
+    if (LEVELDB_NAMES.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
   await syncFolder(aside)
   return aside
 }

@@ -1,10 +1,10 @@
 /**
  * A cluster member on a server. It runs the same supervisor as a tab, but has no page, and its peer links go through the signaling server.
  */
-import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
+import { openHeadlessMesh } from '../../shared/adapters/headless-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
-import { mintKeeper } from '../../shared/mesh/tab-id.ts'
-import type { Introduce } from '../../shared/mesh/types.ts'
+import { generateKeeperId } from '../../shared/mesh/tab-id.ts'
+import type { OpenSignaling } from '../../shared/mesh/types.ts'
 import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from '../../shared/keeper/headless-member.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { openLink, type RunningMember, type Opening } from '../../shared/supervisor/connect.ts'
@@ -14,9 +14,10 @@ import type { OpenPorts } from './ports.ts'
 
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
 
-interface ServerMemberOptions extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
+interface ServerMemberOptions
+  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
   readonly opening: OpenPorts
-  readonly introduceBy: (request: JoinRequest) => Introduce
+  readonly introduceBy: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
   readonly isInServer: boolean
   /** True for a keeper, which persists everything and is long-lived. */
@@ -33,7 +34,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
 
   /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, introduceBy, isInServer, keeps, inTrouble, ...rest }: ServerMemberOptions,
+    { opening, introduceBy, isInServer, keeps, onFailure: inTrouble, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -43,8 +44,8 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
       {
         ...rest,
         ports,
-        newTab: ({ signalKey }) => mintKeeper(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
-        connect: (tab, keys) => meshInNode(tab, keys, { clock: ports.clock, introduceBy, isInServer }),
+        newTab: ({ signalKey }) => generateKeeperId(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
+        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock: ports.clock, introduceBy, isInServer }),
         watch: () => () => {},
         build: BUILD,
         device: 'server',
@@ -54,7 +55,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
     )
     member = new ServerMember(opened.room, opened.client, {
       clock: ports.clock,
-      inTrouble,
+      onFailure: inTrouble,
       beginLeaving() {
         isLeaving = true
       },

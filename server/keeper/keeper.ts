@@ -18,7 +18,7 @@ import { DecisionStore } from './decision-store.ts'
 import { KeeperDisk } from './disk.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
 import { OpenLists } from './open-lists.ts'
-import { Queues } from './keyed-queue.ts'
+import { KeyedQueue } from './keyed-queue.ts'
 import { KeeperRegistry } from './registry.ts'
 import { KeeperStorage } from './storage.ts'
 
@@ -75,7 +75,7 @@ export class Keeper implements ListKeeper {
   /** The time of the Keep for each list whose data is not known to have arrived, oldest first. */
   readonly #awaited = new Map<string, Millis>()
   /** Serializes, per room, every operation that changes whether a list is kept. */
-  readonly #requests = new Queues()
+  readonly #requests = new KeyedQueue()
   readonly #watchers = new Map<string, Set<(status: KeepStatus) => void>>()
   readonly #newLists: AddressRate
   /** Rate-limits Stops for lists that no server is known to keep. */

@@ -1,5 +1,5 @@
 /** Runs asynchronous tasks sequentially per key. Tasks with different keys run concurrently. */
-export class Queues {
+export class KeyedQueue {
   readonly #last = new Map<string | symbol, Promise<unknown>>()
 
   /** Starts `task` once the key's earlier tasks have settled, even if they failed. */

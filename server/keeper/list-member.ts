@@ -1,5 +1,5 @@
 /** Runs the keeper's member for one list while tabs have the list open. */
-import type { Introduce } from '../../shared/mesh/types.ts'
+import type { OpenSignaling } from '../../shared/mesh/types.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { ListRepair } from '../../shared/keeper/list-repair.ts'
@@ -19,7 +19,7 @@ export type ServedList = ServerMember<ListClient>
 export async function serveList(
   opening: KeeperPorts,
   secret: EditSecret,
-  signalingFor: (request: JoinRequest) => Introduce,
+  signalingFor: (request: JoinRequest) => OpenSignaling,
   isInServer: boolean,
   onFailure: (reason: ReasonToClose) => void = () => {},
   beforeLoad: () => void = () => {},

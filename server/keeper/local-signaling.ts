@@ -1,6 +1,6 @@
 /** In-process signaling, which lets a keeper inside the signaling server join a room without a socket. */
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
-import type { Introduce } from '../../shared/mesh/types.ts'
+import type { OpenSignaling } from '../../shared/mesh/types.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import type { TakeSeat } from '../signaling/virtual-peers.ts'
@@ -9,7 +9,7 @@ import type { TakeSeat } from '../signaling/virtual-peers.ts'
  * `onAlone` is called if the room has no browser tab, and whenever the last one leaves. As with a socket, the `up` event is asynchronous,
  * so it arrives after the mesh has been constructed.
  */
-export function seatedBy(takeSeat: TakeSeat, request: JoinRequest, clock: Clock, onAlone: () => void): Introduce {
+export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: Clock, onAlone: () => void): OpenSignaling {
   return (events) => {
     const others = new Set<string>()
     // Other keepers do not count, or two keepers would hold a list open for each other forever.

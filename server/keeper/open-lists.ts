@@ -1,5 +1,5 @@
 /** Runs a member for each kept list while tabs are in its room, and closes it after they have left (K10) or when it exceeds a limit (K21). */
-import type { Introduce } from '../../shared/mesh/types.ts'
+import type { OpenSignaling } from '../../shared/mesh/types.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { hasCopy } from '../../shared/recovery/cluster-choice.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
@@ -12,8 +12,8 @@ import { BufferGuard } from './buffer-guard.ts'
 import { MeteredDisk } from './metered-disk.ts'
 import { listToEvict, listToShed, memoryOf, type ListUsage, type OpenListLimits } from './open-list-limits.ts'
 import { portsOn } from './ports.ts'
-import { Queues } from './keyed-queue.ts'
-import { seatedBy } from './local-signaling.ts'
+import { KeyedQueue } from './keyed-queue.ts'
+import { localSignaling } from './local-signaling.ts'
 import { serveList, type ServedList } from './list-member.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
 import type { KeeperStorage } from './storage.ts'
@@ -54,7 +54,7 @@ const RETRY_LARGE: Delays = { first: 30_000, max: 600_000 }
 const STABLE_AFTER: Millis = 600_000
 const MEASURE_FOLDER_EVERY: Millis = 5_000
 
-export const TROUBLES: Readonly<Record<ReasonToClose, string>> = {
+export const CLOSE_REASON_TEXTS: Readonly<Record<ReasonToClose, string>> = {
   full: 'the disk is full',
   lost: 'the disk does not answer',
   copied: 'a tab has something newer from this server',
@@ -69,7 +69,7 @@ export class OpenLists {
   /** Pending closes, by room id. A list is reopened only after its close has finished. */
   readonly #closing = new Map<string, Promise<void>>()
   /** Lists are loaded one at a time, because the size of each is known only once it has been read. */
-  readonly #loading = new Queues()
+  readonly #loading = new KeyedQueue()
   readonly #backoff: Backoff
   readonly #buffers: BufferGuard
   /** Lists that were closed for their size. A joining tab does not reopen them before their next retry. */
@@ -155,15 +155,15 @@ export class OpenLists {
     const opening = this.#openPorts()
     const measure = (): void => this.#resize(list, disk.bytes + memoryOf(list.member?.client.replica.unfinishedParts ?? []))
     const disk: MeteredDisk = new MeteredDisk(opening.ports.disk, measure)
-    const signalingFor = (request: JoinRequest): Introduce =>
-      seatedBy(this.#meteredJoin(list), request, this.#clock, () => this.#closeWhenIdle(list))
+    const signalingFor = (request: JoinRequest): OpenSignaling =>
+      localSignaling(this.#meteredJoin(list), request, this.#clock, () => this.#closeWhenIdle(list))
     const onFailure = (reason: ReasonToClose): void => void this.#handleFailure(list, reason)
     const beforeLoad = (): void => {
       measure()
       if (!this.#isOpen(list)) throw new Error('the list was closed')
     }
     try {
-      if (!(await storage.hasRoom())) throw new Error('the disk is nearly full')
+      if (!(await storage.hasSpace())) throw new Error('the disk is nearly full')
       await this.#measureFolder()
       list.member = await serveList({ ...opening, ports: { ...opening.ports, disk } }, secret, signalingFor, true, onFailure, beforeLoad)
       measure()
@@ -234,10 +234,10 @@ export class OpenLists {
   async #handleFailure(list: OpenList, reason: ReasonToClose): Promise<void> {
     if (!this.#isOpen(list)) return
     const { room, address } = list
-    this.#options.log(reason === 'copied' ? 'restored' : 'not-stored', { why: TROUBLES[reason] })
+    this.#options.log(reason === 'copied' ? 'restored' : 'not-stored', { why: CLOSE_REASON_TEXTS[reason] })
     if (reason !== 'copied') return this.#suspend(list, 0, RETRY)
     await this.#end(room, 0)
-    if (this.#keeps(room)) (await this.open(room, address))?.goOn()
+    if (this.#keeps(room)) (await this.open(room, address))?.forceWhenPossible()
   }
 
   /** Closes the list and schedules a retry. */

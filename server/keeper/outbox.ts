@@ -40,7 +40,7 @@ export class KeeperOutbox implements Outbox {
 
   settle(room: string, session: string, settled: number): Promise<void> {
     const place = sessionPrefix(room, session)
-    return this.#storage.inTurn(place, async () => {
+    return this.#storage.serialized(place, async () => {
       const before = await this.#storage.get(place + SETTLED)
       const upTo = Math.max(settled, before === undefined ? 0 : numberIn(before))
       const known = (await this.#storage.keysUnder(place)).filter((key) => key !== SETTLED && Number(key) <= upTo)

@@ -95,7 +95,7 @@ export class KeeperRegistry implements Registry {
   }
 
   #getOrCreateId(key: 'machine' | 'person'): Promise<Person> {
-    return this.#storage.inTurn(key, async () => {
+    return this.#storage.serialized(key, async () => {
       const known = await this.#storage.get(key)
       const person: Unchecked<Person> = known === undefined ? {} : fieldsOf(known)
       if (typeof person.id === 'string' && typeof person.name === 'string') return person as Person

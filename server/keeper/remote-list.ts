@@ -1,10 +1,10 @@
 /** Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the other lists. */
-import { introducedAt } from '../../shared/adapters/signaling-client.ts'
+import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { EditSecret } from '../../shared/wire/share-link.ts'
 import { reasonOf } from '../log.ts'
-import { TROUBLES } from './open-lists.ts'
+import { CLOSE_REASON_TEXTS } from './open-lists.ts'
 import type { KeeperPorts } from './ports.ts'
 import type { RemoteServer } from './remote-server.ts'
 import { serveList, type ServedList } from './list-member.ts'
@@ -77,7 +77,7 @@ export class RemoteList {
     const { server, secret, clock, openPorts } = this.#options
     const opening = openPorts()
     const closeReasons: ReasonToClose[] = []
-    const signalingFor = introducedAt(server.url, clock, server.agent)
+    const signalingFor = signalingAt(server.url, clock, server.agent)
     this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch((error: unknown) => {
       opening.release()
       this.#report({ is: 'failed', why: reasonOf(error) })
@@ -85,11 +85,11 @@ export class RemoteList {
     })
     const list = await this.#opened
     if (list === null) return null
-    if (wasRestored) list.goOn()
+    if (wasRestored) list.forceWhenPossible()
     await this.#watch(list, opening, () => closeReasons.length > 0)
     const [reason = null] = closeReasons
     if (reason === null || this.#isClosed) return null
-    this.#report({ is: 'failed', why: TROUBLES[reason] })
+    this.#report({ is: 'failed', why: CLOSE_REASON_TEXTS[reason] })
     this.#opened = list.close(0).then(() => null)
     await this.#opened
     return reason

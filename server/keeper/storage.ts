@@ -9,7 +9,7 @@ import { Problems } from '../problems.ts'
 import { inspectFolder, makePrivate, removeStaging } from './folder-files.ts'
 import { FolderInUse, isCorruption, isInUse, openDatabase, type Database } from './leveldb/database.ts'
 import { withSnapshot } from './leveldb/snapshot.ts'
-import { Queues } from './keyed-queue.ts'
+import { KeyedQueue } from './keyed-queue.ts'
 import { repairFolder } from './salvage.ts'
 
 export type KeyChange =
@@ -41,8 +41,8 @@ export class KeeperStorage {
   #closing: Promise<void> = Promise.resolve()
   #areTablesVerified = false
   #verifyTimer: NodeJS.Timeout | undefined
-  readonly #queues = new Queues()
-  readonly #reads = new Queues()
+  readonly #queues = new KeyedQueue()
+  readonly #reads = new KeyedQueue()
   /** The queued purge that has not started yet. It covers everything deleted before it starts, so callers share it. */
   #nextPurge: Promise<void> | null = null
   #isClosed = false
@@ -122,7 +122,7 @@ export class KeeperStorage {
   }
 
   /** False if the disk is nearly full. Even opening a list takes some space, and other programs need space too. */
-  hasRoom(): Promise<boolean> {
+  hasSpace(): Promise<boolean> {
     return hasFreeSpace(this.#folder)
   }
 
@@ -164,7 +164,7 @@ export class KeeperStorage {
   }
 
   /** Runs read-modify-write tasks sequentially per key. */
-  inTurn<T>(key: string, run: () => Promise<T>): Promise<T> {
+  serialized<T>(key: string, run: () => Promise<T>): Promise<T> {
     return this.#queues.run(key, run)
   }
 

@@ -62,7 +62,7 @@ export class KeeperRedundancy {
   }
 
   /** Compares decisions with Redis, and asks another server to keep open lists that have only one keeper. Call it every few seconds. */
-  look(): void {
+  tick(): void {
     const { keeper, keepersIn } = this.#options
     if ((this.#ticksUntilAll -= 1) <= 0) void this.compareAll()
     else void this.#compare([...new Set([...this.#unsent, ...[...keeper.lists.keys()].filter((room) => keepersIn(room) > 0)])])

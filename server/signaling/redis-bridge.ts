@@ -7,13 +7,13 @@ import { Redis } from 'ioredis'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import type { JoinRequest, ServerToClient, RelayedSignal } from '../../shared/signaling.ts'
 import type { Logger } from '../log.ts'
-import type { ListKeeper, Seated } from './virtual-peers.ts'
-import type { Rooms, Seat } from './rooms.ts'
+import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
+import type { Rooms, RoomSlot } from './rooms.ts'
 import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
 
 /** A tab's room slot and IP address. Per-address limits count the tabs on all servers. */
-export interface Placed {
-  readonly seat: Seat
+export interface AnnouncedSlot {
+  readonly seat: RoomSlot
   readonly address: string | null
 }
 
@@ -25,8 +25,8 @@ type ServerPayload =
   | { readonly is: 'here'; readonly changes: number; readonly keeps: boolean; readonly key?: string | undefined }
   /** Sent by a new server, or by one that missed a change during a Redis outage. The other servers reply with `everybody`. */
   | { readonly is: 'who' }
-  | { readonly is: 'everybody'; readonly placed: readonly Placed[]; readonly changes: number }
-  | { readonly is: 'seated'; readonly placed: Placed }
+  | { readonly is: 'everybody'; readonly placed: readonly AnnouncedSlot[]; readonly changes: number }
+  | { readonly is: 'seated'; readonly placed: AnnouncedSlot }
   | { readonly is: 'left'; readonly socket: string }
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
   | KeeperMessage
@@ -43,7 +43,7 @@ interface Bus {
 /** The part of `SocketServer` that the bridge uses. */
 interface LocalServer {
   readonly rooms: Rooms
-  seat(request: JoinRequest, listener: ServerToClient, neighbours: null): Seated
+  seat(request: JoinRequest, listener: ServerToClient, neighbours: null): VirtualPeerSlot
   deliver(socket: string, signal: RelayedSignal): void
   count(what: string): void
 }
@@ -59,7 +59,7 @@ interface PeerServer {
   readonly seats: Map<string, RemoteSlot>
 }
 
-interface RemoteSlot extends Placed {
+interface RemoteSlot extends AnnouncedSlot {
   /** True if this slot replaced one that the tab had on another server or on this one. */
   readonly hasReplaced: boolean
   leave(): void
@@ -92,7 +92,7 @@ export class RedisBridge {
   readonly #subscriber: Redis
   readonly #log: Logger
   readonly #peerServers = new Map<string, PeerServer>()
-  readonly #localSlots = new Map<string, Placed>()
+  readonly #localSlots = new Map<string, AnnouncedSlot>()
   #io: Bus | null = null
   #socketServer: LocalServer | null = null
   #keeper: ListKeeper | null = null
@@ -132,23 +132,23 @@ export class RedisBridge {
     io.adapter(createAdapter(this.redis, this.#subscriber, db === 0 ? {} : { key: `socket.io-db${db}` }))
     io.on(EVENT, (message: ServerMessage) => this.#handle(message))
     this.#publish({ is: 'who' })
-    if (keeper !== null) this.keepWith(keeper, socketServer)
+    if (keeper !== null) this.attachKeeper(keeper, socketServer)
     this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
   }
 
   /** Attaches the keeper. Called once, by `begin` or later, because the keeper's folder may become usable while the server runs. */
-  keepWith(keeper: ListKeeper, socketServer: LocalServer): void {
+  attachKeeper(keeper: ListKeeper, socketServer: LocalServer): void {
     this.#keeper = keeper
     this.#redundancy = this.#createRedundancy(keeper, socketServer)
   }
 
   /** Announces that a tab on this server has joined a room. */
-  seated(placed: Placed): void {
+  joined(placed: AnnouncedSlot): void {
     this.#localSlots.set(placed.seat.socket, placed)
     this.#publishChange({ is: 'seated', placed })
   }
 
-  left({ socket }: Seat): void {
+  left({ socket }: RoomSlot): void {
     if (this.#localSlots.delete(socket) && !this.#isShuttingDown) this.#publishChange({ is: 'left', socket })
   }
 
@@ -233,7 +233,7 @@ export class RedisBridge {
     this.#socketServer?.deliver(socket, { from: tab, bytes: Buffer.from(text, 'base64') })
   }
 
-  #addSlot(server: string, other: PeerServer, { seat, address }: Placed): void {
+  #addSlot(server: string, other: PeerServer, { seat, address }: AnnouncedSlot): void {
     const { room, tab, token, socket } = seat
     const before = this.#socketServer!.rooms.get(room)?.get(tab)
     // Skip a known slot. If two tabs claimed the same tab id at the same moment, each stays on its own server only.
@@ -270,7 +270,7 @@ export class RedisBridge {
    * Restores a tab's slot on the server where it really is. A slow server may announce a tab that has already moved to another server, and
    * then announce that it left.
    */
-  #restoreSlot({ room, tab }: Seat): void {
+  #restoreSlot({ room, tab }: RoomSlot): void {
     if (this.#socketServer!.rooms.get(room)?.has(tab) === true) return
     for (const [server, other] of this.#peerServers) {
       const still = [...other.seats.values()].find(({ seat }) => seat.room === room && seat.tab === tab)
@@ -282,7 +282,7 @@ export class RedisBridge {
 
   #tick(): void {
     this.#publish({ is: 'here', changes: this.#changes, keeps: this.#keeper !== null, key: this.#redundancy?.publicKey })
-    if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.look()
+    if ((this.#rounds += 1) % KEEPERS_EVERY === 0) this.#redundancy?.tick()
     const now = performance.now()
     for (const [server, { heardAt }] of this.#peerServers) if (now - heardAt > SERVER_TIMEOUT_MS) this.#dropServer(server)
   }

@@ -3,7 +3,7 @@
  * then writes its own decisions again. docs/formats.md lists the keys.
  */
 import { decide, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
-import { STOP_LASTS } from './virtual-peers.ts'
+import { STOP_TTL } from './virtual-peers.ts'
 
 /** The commands of Redis that are used here. */
 export interface DecisionCommands {
@@ -20,12 +20,12 @@ const decisionKey = (room: string): string => `flotilla-decision-${room}`
 const legacyKey = (room: string): string => `flotilla-forgotten-${room}`
 const MISSING = 'missing'
 /** The legacy key outlives the decision, because a Stop without its legacy key reads as a Keep made on an older server. */
-const LEGACY_TTL = STOP_LASTS + 60_000
+const LEGACY_TTL = STOP_TTL + 60_000
 
 /** Compare-and-set: writes both keys, unless either has changed since it was read. */
 const REPLACE = `
 if (redis.call('get', KEYS[1]) or '${MISSING}') ~= ARGV[1] or (redis.call('get', KEYS[2]) or '${MISSING}') ~= ARGV[2] then return 0 end
-redis.call('set', KEYS[1], ARGV[3], 'PX', ${STOP_LASTS})
+redis.call('set', KEYS[1], ARGV[3], 'PX', ${STOP_TTL})
 if ARGV[4] == 'stop' then redis.call('set', KEYS[2], ARGV[3], 'PX', ${LEGACY_TTL}) else redis.call('del', KEYS[2]) end
 return 1`
 
@@ -62,7 +62,7 @@ export class RedisDecisions {
     if (legacy === null) return stored?.on === false ? decide(true, stored, 0) : stored
     if (legacy !== '') return newest(stored, parse(legacy))
     const left = await this.#redis.pttl(legacyKey(room))
-    return decide(false, stored, left < 0 ? 0 : Date.now() - (STOP_LASTS - left))
+    return decide(false, stored, left < 0 ? 0 : Date.now() - (STOP_TTL - left))
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import type { SignalingRefusal } from '../../shared/signaling.ts'
 
-export interface Seat {
+export interface RoomSlot {
   readonly room: string
   readonly tab: string
   /** A newer socket with the same token replaces the older one. */
@@ -13,10 +13,10 @@ export interface Seat {
   readonly socket: string
 }
 
-export type Rooms = Map<string, Map<string, Seat>>
+export type Rooms = Map<string, Map<string, RoomSlot>>
 
 export type JoinDecision =
-  | { readonly type: 'joined'; readonly others: readonly Seat[]; readonly replaced: Seat | null }
+  | { readonly type: 'joined'; readonly others: readonly RoomSlot[]; readonly replaced: RoomSlot | null }
   | { readonly type: 'refused'; readonly refusal: SignalingRefusal }
 
 export interface RoomLimits {
@@ -28,14 +28,14 @@ export interface RoomLimits {
  * Adds a tab to a room. If the tab is already there with the same token, the new socket replaces the old one, which is left over from a
  * broken connection, and the other tabs need no notification.
  */
-export function join(rooms: Rooms, slot: Seat, limits: RoomLimits): JoinDecision {
+export function join(rooms: Rooms, slot: RoomSlot, limits: RoomLimits): JoinDecision {
   const room = rooms.get(slot.room)
   const before = room?.get(slot.tab) ?? null
   if (before !== null && before.token !== slot.token) return refused('tab-taken')
   if (room === undefined && rooms.size >= limits.rooms) return refused('too-many-rooms')
   if (room !== undefined && before === null && room.size >= limits.roomTabs) return refused('room-full')
 
-  const slots = room ?? new Map<string, Seat>()
+  const slots = room ?? new Map<string, RoomSlot>()
   if (room === undefined) rooms.set(slot.room, slots)
   const others = [...slots.values()].filter((other) => other.tab !== slot.tab)
   slots.set(slot.tab, slot)
@@ -43,7 +43,7 @@ export function join(rooms: Rooms, slot: Seat, limits: RoomLimits): JoinDecision
 }
 
 /** Frees a room slot and returns the slots to notify. Returns none if a newer socket has taken over the slot. */
-export function leave(rooms: Rooms, slot: Seat): readonly Seat[] {
+export function leave(rooms: Rooms, slot: RoomSlot): readonly RoomSlot[] {
   const room = rooms.get(slot.room)
   if (room === undefined || room.get(slot.tab)?.socket !== slot.socket) return []
   room.delete(slot.tab)
@@ -52,7 +52,7 @@ export function leave(rooms: Rooms, slot: Seat): readonly Seat[] {
 }
 
 /** The slot of a signal's recipient, or null if that tab is not in the sender's room. */
-export function route(rooms: Rooms, from: Seat, to: string): Seat | null {
+export function route(rooms: Rooms, from: RoomSlot, to: string): RoomSlot | null {
   return rooms.get(from.room)?.get(to) ?? null
 }
 

@@ -21,10 +21,10 @@ import { addressKey, forwardedAddress } from '../ip-address.ts'
 import { Connections, FRAME_BYTES } from './connections.ts'
 import { take, type Bucket } from '../../shared/token-bucket.ts'
 import { AddressRate, type ServerLimits } from './limits.ts'
-import { marker, type Logger } from '../log.ts'
+import { createAnonymizer, type Logger } from '../log.ts'
 import type { RedisBridge } from './redis-bridge.ts'
-import type { ListKeeper, Seated } from './virtual-peers.ts'
-import { join, leave, route, type Rooms, type Seat } from './rooms.ts'
+import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
+import { join, leave, route, type Rooms, type RoomSlot } from './rooms.ts'
 import { limitTcp } from '../tcp-limits.ts'
 
 type Io = Server<ClientToServer, Required<ServerToClient>>
@@ -54,7 +54,7 @@ interface Options {
 interface OpenSocket {
   readonly socket: TabSocket
   readonly address: string
-  seat: Seat | null
+  seat: RoomSlot | null
   signals: Bucket | undefined
   malformed: number
   joinTimer: NodeJS.Timeout | undefined
@@ -76,7 +76,7 @@ export class SocketServer {
   readonly #usage = new Map<string, AddressUsage>()
   /** The number of unanswered Keep and Stop requests, by room id. */
   readonly #pendingKeeps = new Map<string, number>()
-  readonly #anonymize = marker()
+  readonly #anonymize = createAnonymizer()
   /** The listeners of virtual peers, by the `socket` id of their room slot. */
   readonly #virtualPeers = new Map<string, ServerToClient>()
   #virtualPeerCount = 0
@@ -118,12 +118,12 @@ export class SocketServer {
    * Adds a virtual peer to a room and announces it to the other servers. The bridge passes null for `neighbours` when it adds another
    * server's tab.
    */
-  seat(request: JoinRequest, listener: ServerToClient, neighbours = this.#options.neighbours ?? null): Seated {
+  seat(request: JoinRequest, listener: ServerToClient, neighbours = this.#options.neighbours ?? null): VirtualPeerSlot {
     const seat = { ...request, socket: `resident ${(this.#virtualPeerCount += 1)}` }
     const decision = join(this.rooms, seat, { rooms: Infinity, roomTabs: Infinity })
     if (decision.type === 'refused') throw new Error(`a virtual peer was refused: ${decision.refusal}`)
     this.#virtualPeers.set(seat.socket, listener)
-    neighbours?.seated({ seat, address: null })
+    neighbours?.joined({ seat, address: null })
     if (decision.replaced !== null) this.#evict(decision.replaced)
     else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
     return {
@@ -201,7 +201,7 @@ export class SocketServer {
     const request = readJoinRequest(value)
     if (request === null) return refuse('malformed')
     if (client.seat !== null) return refuse('already-joined')
-    const seat: Seat = { ...request, socket: client.socket.id }
+    const seat: RoomSlot = { ...request, socket: client.socket.id }
     const decision = join(this.rooms, seat, this.#options.limits)
     if (decision.type === 'refused') return refuse(decision.refusal)
 
@@ -210,9 +210,13 @@ export class SocketServer {
     if (decision.replaced !== null) this.#evict(decision.replaced)
     else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
     this.count('joined')
-    this.#options.log('joined', { room: this.#anonymize(seat.room), tabs: decision.others.length + 1, replaced: decision.replaced !== null })
+    this.#options.log('joined', {
+      room: this.#anonymize(seat.room),
+      tabs: decision.others.length + 1,
+      replaced: decision.replaced !== null,
+    })
     const { ice, stun, keeper, neighbours } = this.#options
-    neighbours?.seated({ seat, address: client.address })
+    neighbours?.joined({ seat, address: client.address })
     keeper?.entered(seat.room, client.address)
     client.unwatchKeeper = keeper?.watch(seat.room, (status) => client.socket.emit('kept', status))
     return {
@@ -277,7 +281,7 @@ export class SocketServer {
     return refusal === null ? { ok: true } : refuse(refusal)
   }
 
-  #evict(stale: Seat): void {
+  #evict(stale: RoomSlot): void {
     const socket = this.#socketOf(stale)
     this.#virtualPeers.delete(stale.socket)
     this.count('replaced')
@@ -315,7 +319,7 @@ export class SocketServer {
 
   /** Emits an event to a socket or virtual peer. Returns false if the recipient is gone. */
   #emit<E extends 'joined' | 'left' | 'signal'>(
-    { socket: name }: Pick<Seat, 'socket'>,
+    { socket: name }: Pick<RoomSlot, 'socket'>,
     event: E,
     payload: Parameters<ServerToClient[E]>[0],
   ): boolean {
@@ -332,7 +336,7 @@ export class SocketServer {
     return socket !== undefined
   }
 
-  #socketOf(seat: Seat): TabSocket | undefined {
+  #socketOf(seat: RoomSlot): TabSocket | undefined {
     return this.#io.sockets.sockets.get(seat.socket)
   }
 

@@ -6,12 +6,12 @@ import type { KeepDecision } from '../../shared/keeper/decision.ts'
 import type { Joined, JoinRequest, KeepRequest, KeepStatus, SignalingRefusal, ServerToClient } from '../../shared/signaling.ts'
 
 /** A virtual peer's handle on its room slot. */
-export interface Seated {
+export interface VirtualPeerSlot {
   readonly joined: Joined
   signal(to: string, bytes: Uint8Array): void
   leave(): void
 }
-export type TakeSeat = (request: JoinRequest, listener: ServerToClient) => Seated
+export type TakeSeat = (request: JoinRequest, listener: ServerToClient) => VirtualPeerSlot
 
 /** A signaling server in this process. */
 export interface SignalingHere {
@@ -19,7 +19,7 @@ export interface SignalingHere {
 }
 
 /** How long a Stop is stored, in milliseconds. A server that was down for less than this still learns of the Stop. */
-export const STOP_LASTS = 90 * 24 * 60 * 60 * 1_000
+export const STOP_TTL = 90 * 24 * 60 * 60 * 1_000
 
 /** The decisions of the other servers behind the same address. */
 export interface SharedDecisions {

@@ -222,7 +222,6 @@ export function timerAlarm(fire: () => void): OneTimer {
   }
 }
 
-
 /** The Clock for a Node process. Keeps the process alive until it is closed. */
 export function systemClock(): TabClock {
   return new TabClock({ monotonic: () => performance.now(), wall: () => Date.now(), alarm: timerAlarm, tasks: messageTasks })

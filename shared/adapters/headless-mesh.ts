@@ -2,15 +2,15 @@
 import type { Clock, TabId } from '../host/ports.ts'
 import type { JoinRequest } from '../signaling.ts'
 import type { ListKeys } from '../wire/keys.ts'
-import { mintSecret } from '../wire/share-link.ts'
+import { createSecret } from '../wire/share-link.ts'
 import { keyedMesh } from '../mesh/secure-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import { neverOpens } from './null-channel.ts'
-import type { Introduce, OpenChannel } from '../mesh/types.ts'
+import type { OpenSignaling, OpenChannel } from '../mesh/types.ts'
 
 interface Options {
   readonly clock: Clock
-  readonly introduceBy: (request: JoinRequest) => Introduce
+  readonly introduceBy: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
   readonly isInServer: boolean
   /** For tests whose tabs have direct links. */
@@ -18,8 +18,16 @@ interface Options {
 }
 
 /** Calls `keyedMesh` with the adapters for Node. */
-export function meshInNode(tab: TabId, keys: ListKeys, { introduceBy, ...options }: Options): Mesh {
-  const token = mintSecret(crypto.getRandomValues(new Uint8Array(16)))
+export function openHeadlessMesh(tab: TabId, keys: ListKeys, { introduceBy, ...options }: Options): Mesh {
+  const token = createSecret(crypto.getRandomValues(new Uint8Array(16)))
   const introduce = introduceBy({ room: keys.room, tab, token })
-  return keyedMesh({ openChannel: neverOpens, ...options, tab, keys, introduce, admits: () => false, openNear: null })
+  return keyedMesh({
+    openChannel: neverOpens,
+    ...options,
+    tab,
+    keys,
+    openSignaling: introduce,
+    admits: () => false,
+    openLocalChannel: null,
+  })
 }

@@ -27,7 +27,7 @@ export class MemoryStorage {
   /** The quota in bytes for all journals together. */
   capacity = Infinity
 
-  hasRoomFor(bytes: number): boolean {
+  hasSpaceFor(bytes: number): boolean {
     let used = bytes
     for (const records of this.journals.values()) for (const record of records.values()) used += record.byteLength
     return used <= this.capacity
@@ -50,7 +50,7 @@ export class MemoryDisk implements Disk {
     const { journals } = this.#storage
     if (journals.has(node)) return { ok: false, error: { type: 'collision' } }
     const bytes = added.reduce((sum, record) => sum + record.byteLength, 0)
-    if (!this.#storage.hasRoomFor(bytes)) return { ok: false, error: { type: 'full' } }
+    if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
     const records: Records = new Map(added.map((record, k) => [1 + k, record.slice()]))
     journals.set(node, records)
     return { ok: true, value: new MemoryJournal(this.#storage, node, records, 1) }
@@ -67,7 +67,7 @@ export class MemoryDisk implements Disk {
     if (!began.ok) return { ok: false, error: { type: 'refused', error: began.error } }
     const { records: added, replace } = began.value
     const bytes = added.reduce((sum, record) => sum + record.byteLength, 0)
-    if (!this.#storage.hasRoomFor(bytes)) return { ok: false, error: { type: 'full' } }
+    if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
     if (replace) records.clear()
     const openingRecord = (read.at(-1)?.number ?? 0) + 1
     for (const [k, record] of added.entries()) records.set(openingRecord + k, record.slice())
@@ -112,7 +112,7 @@ class MemoryJournal implements Journal {
       return { ok: false, error: { type: 'aborted', why: 'the journal is gone' } }
     if (records.some((_, k) => this.#records.has(first + k))) return { ok: false, error: { type: 'collision' } }
     const bytes = records.reduce((sum, record) => sum + record.byteLength, 0)
-    if (!this.#storage.hasRoomFor(bytes)) return { ok: false, error: { type: 'full' } }
+    if (!this.#storage.hasSpaceFor(bytes)) return { ok: false, error: { type: 'full' } }
     for (const [k, record] of records.entries()) this.#records.set(first + k, record.slice())
     return { ok: true, value: null }
   }

@@ -18,7 +18,7 @@ import {
   type SignalRequest,
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
-import type { Introduce, SignalingClient, IntroducerEvents } from '../mesh/types.ts'
+import type { OpenSignaling, SignalingClient, SignalingEvents } from '../mesh/types.ts'
 
 interface Options {
   readonly url: string
@@ -44,11 +44,11 @@ const WEBSOCKET_TIMEOUT = 3_000
 const POLLING_TIMEOUT = 20_000
 
 /** A signaling factory for headless members, which create their join request later. */
-export function introducedAt(url: string, clock: Clock, agent?: object): (request: JoinRequest) => Introduce {
-  return (request) => (events) => introduce({ url, request, clock, agent }, events)
+export function signalingAt(url: string, clock: Clock, agent?: object): (request: JoinRequest) => OpenSignaling {
+  return (request) => (events) => connectSignaling({ url, request, clock, agent }, events)
 }
 
-export function introduce({ url, request, clock, agent }: Options, events: IntroducerEvents): SignalingClient {
+export function connectSignaling({ url, request, clock, agent }: Options, events: SignalingEvents): SignalingClient {
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
@@ -76,7 +76,7 @@ class SignalingSession {
   readonly #request: JoinRequest
   readonly #host: string
   readonly #clock: Clock
-  readonly #events: IntroducerEvents
+  readonly #events: SignalingEvents
   #isUp = false
   #isClosed = false
   /** The last attempt to connect failed, so the next one may be seconds away. */
@@ -88,7 +88,7 @@ class SignalingSession {
   #bucket: Bucket | undefined
   #cancelFlush: (() => void) | null = null
 
-  constructor(socket: Socket<ServerToClient, ClientToServer>, request: JoinRequest, host: string, clock: Clock, events: IntroducerEvents) {
+  constructor(socket: Socket<ServerToClient, ClientToServer>, request: JoinRequest, host: string, clock: Clock, events: SignalingEvents) {
     this.#socket = socket
     this.#request = request
     this.#host = host

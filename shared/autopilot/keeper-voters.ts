@@ -4,11 +4,11 @@
  * three voters, and the phones keep a majority if the keeper fails.
  */
 import type { Member, Millis } from '../raft/types.ts'
-import { changeTo, couldVote, isKeeper, isLive, lastHeard, missedSince, tabOf } from './member-health.ts'
-import type { Advice, ClusterNow } from './member-health.ts'
+import { committableChange, couldVote, isKeeper, isLive, lastContact, unresponsiveSince, tabOf } from './member-health.ts'
+import type { AutopilotAction, LeaderClusterStatus } from './member-health.ts'
 
 /** Promotes learners in pairs, or demotes a voter that has no partner. Each change moves one voter (M3). */
-export function seatPairs(cluster: ClusterNow): Advice | null {
+export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, node } = cluster
   const others = inForce.voters.filter((voter) => voter.node !== node.id)
   const staying = others.filter((voter) => isEligibleVoter(cluster, voter))
@@ -23,16 +23,16 @@ export function seatPairs(cluster: ClusterNow): Advice | null {
     const leaving = staying.length < others.length ? others.filter((voter) => !staying.includes(voter)) : others
     return firstOf(leaving, (voter) => {
       const next = { voters: inForce.voters.filter((one) => one !== voter), learners: [...inForce.learners, voter] }
-      return changeTo(cluster, next, voter.node, staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter))
+      return committableChange(cluster, next, voter.node, staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter))
     })
   }
   if (next === undefined || others.length >= wanted) return null
   const learners = inForce.learners.filter((learner) => learner !== next)
-  return changeTo(cluster, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
+  return committableChange(cluster, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
 }
 
 /** A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change. */
-function isEligibleVoter(cluster: ClusterNow, voter: Member): boolean {
+function isEligibleVoter(cluster: LeaderClusterStatus, voter: Member): boolean {
   const isListUsed = cluster.tabs.some(({ isUsed }) => isUsed === true)
   const tab = tabOf(cluster, voter.node)
   return (isKeeper(cluster, voter.node) || (tab?.seen === true && isListUsed)) && isLive(cluster, voter.node)
@@ -42,15 +42,15 @@ function isEligibleVoter(cluster: ClusterNow, voter: Member): boolean {
  * When the reason to demote this voter became known. The remaining voters must have replied after that time: the partner may have vanished
  * at the same moment, in which case this voter is still needed.
  */
-function demotionReasonAt(cluster: ClusterNow, { node }: Member): Millis {
-  if (!isLive(cluster, node)) return missedSince(cluster, node)
+function demotionReasonAt(cluster: LeaderClusterStatus, { node }: Member): Millis {
+  if (!isLive(cluster, node)) return unresponsiveSince(cluster, node)
   const tab = tabOf(cluster, node)
   // The time at which a peer link was lost is unknown, so use the last reply, which preceded it.
-  return tab === undefined ? lastHeard(cluster, node) : (tab.saidAt ?? -Infinity)
+  return tab === undefined ? lastContact(cluster, node) : (tab.saidAt ?? -Infinity)
 }
 
 /** True if the learner could vote and is either a keeper or a visible tab in use. */
-function isEligibleLearner(cluster: ClusterNow, learner: Member): boolean {
+function isEligibleLearner(cluster: LeaderClusterStatus, learner: Member): boolean {
   const tab = tabOf(cluster, learner.node)
   return (isKeeper(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
 }

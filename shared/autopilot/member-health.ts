@@ -6,7 +6,7 @@ import { silentAfter } from '../raft/adaptive-timeout.ts'
 import { isVoter, majorityOf } from '../raft/quorum.ts'
 import type { Configuration, Index, Member, Millis, NodeId } from '../raft/types.ts'
 
-export interface TabSeen {
+export interface TabReport {
   /** The tab's main node. Only this one asks to become a member. */
   readonly main: Member
   readonly hosted: readonly NodeId[]
@@ -26,10 +26,10 @@ export interface TabSeen {
   readonly isLeaving?: boolean
 }
 
-export interface Surroundings {
+export interface AutopilotContext {
   readonly now: Millis
   /** This tab, and every tab with a link that is up. */
-  readonly tabs: readonly TabSeen[]
+  readonly tabs: readonly TabReport[]
   /** The nodes that sent a farewell, and when it arrived. */
   readonly farewells: ReadonlyMap<NodeId, Millis>
   readonly votersMax: number
@@ -42,7 +42,7 @@ export interface Surroundings {
   readonly cannotStore?: boolean
 }
 
-export type Advice =
+export type AutopilotAction =
   | { readonly type: 'change'; readonly at: Index; readonly configuration: Configuration }
   | { readonly type: 'transfer'; readonly to: NodeId }
 
@@ -59,7 +59,7 @@ export const AUTOPILOT = {
   silentLearner: 60_000,
 } as const
 
-export interface ClusterNow extends Surroundings {
+export interface LeaderClusterStatus extends AutopilotContext {
   readonly node: RaftNode
   readonly progress: ReadonlyMap<NodeId, Progress>
   readonly asksSince: Millis
@@ -71,7 +71,7 @@ export interface ClusterNow extends Surroundings {
 }
 
 /** Gathers the inputs of the autopilot's decisions. Null if this node is not the leader or may not change the configuration now. */
-export function sceneOf(node: RaftNode, context: Surroundings): ClusterNow | null {
+export function clusterStatus(node: RaftNode, context: AutopilotContext): LeaderClusterStatus | null {
   const { role } = node
   const isHeldUp = isChangeInFlight(node)
   if (role.name !== 'leader' || role.transfer !== null || (isHeldUp && !isInEveryMajority(node))) return null
@@ -87,7 +87,7 @@ export function sceneOf(node: RaftNode, context: Surroundings): ClusterNow | nul
  * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within the last second, it
  * has been up for a second, and its tab has no other voter.
  */
-export function couldVote(cluster: ClusterNow, learner: Member): boolean {
+export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolean {
   const { inForce, node, progress, now, tabs } = cluster
   const peer = progress.get(learner.node)
   const tab = tabs.find(({ main }) => main.node === learner.node)
@@ -103,7 +103,12 @@ export function couldVote(cluster: ClusterNow, learner: Member): boolean {
  * Returns the change if it could be committed (A10): a majority of the new voters, excluding the node `about`, replied to a message sent
  * after `reasonKnownAt`. An added node does count if the majority size is unchanged or if it is the second voter.
  */
-export function changeTo(cluster: ClusterNow, next: Configuration, about: NodeId, reasonKnownAt: Millis): Advice | null {
+export function committableChange(
+  cluster: LeaderClusterStatus,
+  next: Configuration,
+  about: NodeId,
+  reasonKnownAt: Millis,
+): AutopilotAction | null {
   const { inForce, node } = cluster
   if (cluster.isHeldUp && next.voters.length >= inForce.voters.length) return null
   const hasAnswered = (voter: NodeId): boolean => {
@@ -117,52 +122,52 @@ export function changeTo(cluster: ClusterNow, next: Configuration, about: NodeId
   return { type: 'change', at: configurationIndex(node), configuration: next }
 }
 
-export function isSilent(cluster: ClusterNow, { node: member }: Member): boolean {
-  return cluster.now - lastHeard(cluster, member) >= AUTOPILOT.silent
+export function isSilent(cluster: LeaderClusterStatus, { node: member }: Member): boolean {
+  return cluster.now - lastContact(cluster, member) >= AUTOPILOT.silent
 }
 
 /**
  * The start of a member's silence. Time before the leader began contacting the member does not count, and the leader itself is never
  * silent.
  */
-export function lastHeard({ progress, now, asksSince }: ClusterNow, member: NodeId): Millis {
+export function lastContact({ progress, now, asksSince }: LeaderClusterStatus, member: NodeId): Millis {
   const peer = progress.get(member)
   return peer === undefined ? now : Math.max(peer.ackedSentAt, peer.since, asksSince)
 }
 
-export function isLive(cluster: ClusterNow, member: NodeId): boolean {
+export function isLive(cluster: LeaderClusterStatus, member: NodeId): boolean {
   if (member === cluster.node.id) return true
   const peer = cluster.progress.get(member)
   return peer !== undefined && peer.ackedSentAt > freshFrom(cluster, peer) && !hasLeft(cluster, member)
 }
 
 /** Replies to messages sent before this time do not prove that the member is alive. */
-const freshFrom = (cluster: ClusterNow, peer: Progress): Millis => cluster.now - freshFor(cluster, peer)
+const freshFrom = (cluster: LeaderClusterStatus, peer: Progress): Millis => cluster.now - freshFor(cluster, peer)
 
 /** On a slow network an answer may take longer than a second. */
-const freshFor = ({ node }: ClusterNow, peer: Progress): Millis => Math.max(AUTOPILOT.fresh, silentAfter(node, peer))
+const freshFor = ({ node }: LeaderClusterStatus, peer: Progress): Millis => Math.max(AUTOPILOT.fresh, silentAfter(node, peer))
 
 /** When the member stopped counting as live, or -Infinity if it still is. */
-export function missedSince(cluster: ClusterNow, member: NodeId): Millis {
+export function unresponsiveSince(cluster: LeaderClusterStatus, member: NodeId): Millis {
   const peer = cluster.progress.get(member)
   return peer === undefined || isLive(cluster, member) ? -Infinity : peer.ackedSentAt + freshFor(cluster, peer)
 }
 
 /** True if the member sent a farewell and has not replied to any later message. */
-export function hasLeft({ farewells, progress, node }: ClusterNow, member: NodeId): boolean {
+export function hasLeft({ farewells, progress, node }: LeaderClusterStatus, member: NodeId): boolean {
   const farewellAt = farewells.get(member)
   return farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt
 }
 
 /** The tab that hosts a node. */
-export function tabOf({ tabs }: ClusterNow, member: NodeId): TabSeen | undefined {
+export function tabOf({ tabs }: LeaderClusterStatus, member: NodeId): TabReport | undefined {
   return tabs.find(({ hosted }) => hosted.includes(member))
 }
 
-export function isLeaving(cluster: ClusterNow, member: NodeId): boolean {
+export function isLeaving(cluster: LeaderClusterStatus, member: NodeId): boolean {
   return tabOf(cluster, member)?.isLeaving === true
 }
 
-export function isKeeper(cluster: ClusterNow, member: NodeId): boolean {
+export function isKeeper(cluster: LeaderClusterStatus, member: NodeId): boolean {
   return tabOf(cluster, member)?.isKeeper === true
 }

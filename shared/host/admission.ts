@@ -7,13 +7,16 @@ import type { RaftNode } from '../raft/node.ts'
 import type { Input } from '../raft/step.ts'
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
-import { birthOf } from '../replica/session-name.ts'
+import { sessionCreatedAt } from '../replica/session-name.ts'
 import type { HostedReplica, LeaderExecution } from './hosted-replica.ts'
 import { commonLevel } from './applier.ts'
 
-type AdmissionReplica = Pick<HostedReplica<unknown>, 'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'>
+type AdmissionReplica = Pick<
+  HostedReplica<unknown>,
+  'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'
+>
 
-export interface Admitted {
+export interface AdmissionResult {
   readonly inputs: readonly Input[]
   /** Refusals for other nodes, and (`to` is null) for this tab's own clients. */
   readonly refusals: readonly { readonly to: NodeId | null; readonly refusal: RefusedProposal }[]
@@ -48,7 +51,7 @@ export class Admission {
   }
 
   /** Admits inputs and dispatches each refusal: to `own` for this tab's clients, or through `send` to another node. */
-  pass(
+  filter(
     node: RaftNode,
     inputs: readonly Input[],
     own: (refusal: RefusedProposal) => void,
@@ -62,7 +65,7 @@ export class Admission {
     return admitted
   }
 
-  admit(node: RaftNode, inputs: readonly Input[]): Admitted {
+  admit(node: RaftNode, inputs: readonly Input[]): AdmissionResult {
     if (node.role.name !== 'leader' || !inputs.some(isProposal)) return { inputs, refusals: [] }
     this.#scan(node)
     const stepSeqs = new Map<string, number>()
@@ -112,7 +115,7 @@ export class Admission {
     if (seq <= last) return 'known'
     if (this.#replica.isExpired(session)) return 'known'
     // The session was created in another cluster of the list, whose log time is ahead. A command appended now would never take effect.
-    if (last === 0 && birthOf(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
+    if (last === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
     if (this.#awaitsLevel(node, bytes)) {

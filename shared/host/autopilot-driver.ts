@@ -1,10 +1,10 @@
 /** Runs the autopilot on the leader, about twice per heartbeat interval, with what the other tabs reported. */
 import { autopilot, handOver } from '../autopilot/autopilot.ts'
-import type { Advice, Surroundings, TabSeen } from '../autopilot/member-health.ts'
+import type { AutopilotAction, AutopilotContext, TabReport } from '../autopilot/member-health.ts'
 import type { Farewell } from '../raft/messages.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
-import { leastPace } from '../raft/adaptive-timeout.ts'
+import { minPace } from '../raft/adaptive-timeout.ts'
 import type { Index } from '../raft/types.ts'
 import type { Hello } from '../wire/hello.ts'
 import { LIMITS, TIMES } from '../limits.ts'
@@ -35,7 +35,7 @@ export class AutopilotDriver {
   }
 
   /** Records a farewell, unless the node has restarted since sending it. */
-  hearFarewell({ nodes }: Farewell, routes: Routes, now: Millis): void {
+  handleFarewell({ nodes }: Farewell, routes: Routes, now: Millis): void {
     for (const { node, incarnation } of nodes) {
       if (incarnation >= routes.incarnationOf(node)) this.#farewells.set(node, now)
     }
@@ -44,11 +44,11 @@ export class AutopilotDriver {
   /** The leader's next membership change or leadership transfer. Null if there is none, or if the autopilot ran a moment ago. */
   advise(
     node: RaftNode,
-    tabs: () => readonly TabSeen[],
-    applied: Pick<Surroundings, 'level' | 'editedBy' | 'cannotStore'> & { readonly completing?: unknown },
+    tabs: () => readonly TabReport[],
+    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly completing?: unknown },
     now: Millis,
-  ): Advice | null {
-    this.#timerLag.tolerance = (TIMES.heartbeat * leastPace(node)) / node.settings.electionMin
+  ): AutopilotAction | null {
+    this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
     // Do not throttle in idle mode: heartbeat replies arrive in one burst, and then nothing for seconds.
     if (node.role.name !== 'leader' || (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2)) return null
     this.#ranAt = now
@@ -73,7 +73,7 @@ export class AutopilotDriver {
   }
 
   /** Rate-limits leadership transfers: proposals wait during a transfer, and the target may fail to become leader. */
-  #throttleTransfer(advice: Advice | null, now: Millis, minInterval: Millis): Advice | null {
+  #throttleTransfer(advice: AutopilotAction | null, now: Millis, minInterval: Millis): AutopilotAction | null {
     if (advice === null || now - this.#handedOverAt < minInterval) return null
     this.#handedOverAt = now
     return advice
@@ -81,7 +81,7 @@ export class AutopilotDriver {
 }
 
 /** In a room, a Node program without a data folder never reports itself as visible. Do not mistake that for leaving. */
-const asStaying = (tab: TabSeen): TabSeen => ({ ...tab, isLeaving: false })
+const asStaying = (tab: TabReport): TabReport => ({ ...tab, isLeaving: false })
 
 /** True for a list's keeper that is shutting down or was told to stop keeping the list. */
 export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean => device === 'server' && seen === false
@@ -89,7 +89,7 @@ export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>
 /**
  * With leader execution, the newest build should lead. Marks an older leader as lagging, and allows only the newest voters to succeed it.
  */
-function preferNewestBuild(node: RaftNode, around: Surroundings): Surroundings {
+function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotContext {
   const { voters } = configurationOf(node)
   const own = voters.find((voter) => voter.node === node.id)?.levels.max ?? Infinity
   const newest = Math.max(...voters.map(({ levels }) => levels.max))
@@ -98,13 +98,13 @@ function preferNewestBuild(node: RaftNode, around: Surroundings): Surroundings {
 }
 
 /** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */
-export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabSeen[] {
+export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): readonly TabReport[] {
   const others = peers.map(({ hello, since, saidAt }) => (hello.cluster === own.cluster ? tabSeen(hello, since, saidAt) : null))
   return [tabSeen(own, since, since), ...others].filter((seen) => seen !== null)
 }
 
 /** A tab as the autopilot sees it. Null if it hosts no node. */
-function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device }: Hello, since: Millis, saidAt: Millis): TabSeen | null {
+function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device }: Hello, since: Millis, saidAt: Millis): TabReport | null {
   const main = hosted[0]
   if (main === undefined) return null
   return {

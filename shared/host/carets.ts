@@ -22,7 +22,7 @@ interface ExpiringCaret extends Caret {
   readonly until: Millis
 }
 
-export interface TheirCaret extends Caret {
+export interface RemoteCaret extends Caret {
   readonly tab: TabId
   readonly person: Hello['person']
 }
@@ -44,7 +44,7 @@ export class Carets {
   }
 
   /** The carets of connected tabs. */
-  get all(): readonly TheirCaret[] {
+  get all(): readonly RemoteCaret[] {
     return [...this.#remote].flatMap(([tab, { item, at }]) => {
       const peer = this.#host.routes.peer(tab)
       return peer === null ? [] : [{ tab, person: peer.hello.person, item, at }]
@@ -66,7 +66,7 @@ export class Carets {
   }
 
   /** Handles a caret frame. Malformed frames and those of another cluster are counted and dropped. */
-  hear(tab: TabId, bytes: Uint8Array): void {
+  handleFrame(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, traffic } = this.#host
     const read = decodeEditing(bytes)
     if (!read.ok || read.value.cluster !== cluster) return traffic.count('editing')

@@ -17,8 +17,8 @@ export class CloneDetector {
   }
 
   /** Call after every HELLO and every local node start, because one tab's HELLO can expose another tab's node as a clone. */
-  look(): void {
-    for (const { tab } of this.#routes.peers) if (this.#routes.copiesOf(tab).length > 0) this.#suspect(tab)
+  update(): void {
+    for (const { tab } of this.#routes.peers) if (this.#routes.clonesOf(tab).length > 0) this.#suspect(tab)
   }
 
   /**
@@ -31,7 +31,7 @@ export class CloneDetector {
     const { clock, transport } = this.#ports
     clock.wake(clock.now() + SUSPECT_MS, () => {
       this.#suspected.delete(tab)
-      if (this.#routes.copiesOf(tab).length === 0) return
+      if (this.#routes.clonesOf(tab).length === 0) return
       this.#routes.down(tab)
       transport.refuse(tab, 'copied')
     })

@@ -59,7 +59,7 @@ export class CommandSender {
     const leader = this.#mayPropose(runner.node) ? leaderOf(runner.node) : null
     const due = proposals.due(leader, runner.node.currentTerm, now, {
       is: (command) => replica.isEarly(command),
-      patience: this.#reconcileTimeout,
+      timeout: this.#reconcileTimeout,
     })
     const commands = this.#checked(due, runner, isCurrent)
     if (commands.length > 0) runner.deliver([{ type: 'proposal', commands }])

@@ -75,7 +75,7 @@ export class DivergenceDetector {
   }
 
   /** Handles a checksum request or reply. A leader that has applied more in the meantime does not reply, and the follower asks again. */
-  hear(tab: TabId, bytes: Uint8Array): void {
+  handleFrame(tab: TabId, bytes: Uint8Array): void {
     const { cluster, options, traffic } = this.#host
     const read = decodeChecksum(bytes)
     if (!read.ok) return traffic.count('checksum')

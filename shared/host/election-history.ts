@@ -5,7 +5,7 @@
 import { configurationOf, leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Input } from '../raft/step.ts'
-import type { Words } from '../trace/node-view.ts'
+import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Event } from '../trace/types.ts'
 import { Recorder } from './trace-recorder.ts'
 import type { Millis, NodeId } from './ports.ts'
@@ -28,12 +28,12 @@ interface Election {
 }
 
 export class ElectionHistory {
-  readonly #labels: Words
+  readonly #labels: CommandLabeler
   readonly #now: () => Millis
   #elections: readonly Election[] = []
   #open: Election | null = null
 
-  constructor(labels: Words, now: () => Millis) {
+  constructor(labels: CommandLabeler, now: () => Millis) {
     this.#labels = labels
     this.#now = now
   }
@@ -43,7 +43,7 @@ export class ElectionHistory {
     return this.#elections.map(({ events }) => events).toReversed()
   }
 
-  hear(transition: Transition): void {
+  handleTransition(transition: Transition): void {
     const isElection = isElectionStep(transition)
     if (!isElection && this.#open === null) return
     const at = this.#now()
@@ -67,10 +67,10 @@ export class ElectionHistory {
 /** Records a transition. A node's first step in an election is preceded by its full state, dated at its last contact with a leader. */
 function record({ recorder, drawn, events }: Election, transition: Transition, at: Millis): void {
   if (transition.type === 'stepped' && !drawn.has(transition.node)) {
-    events.push(...recorder.draw([transition.before], waitsSince(transition.before, at)))
+    events.push(...recorder.recordState([transition.before], waitsSince(transition.before, at)))
   } else if (transition.type !== 'started' && !drawn.has(transition.node)) return
   drawn.add(transition.node)
-  events.push(...recorder.hear(transition, at))
+  events.push(...recorder.handleTransition(transition, at))
 }
 
 function waitsSince({ role }: RaftNode, at: Millis): Millis {
@@ -80,7 +80,8 @@ function waitsSince({ role }: RaftNode, at: Millis): Millis {
 function isElectionStep(transition: Transition): boolean {
   if (transition.type !== 'stepped') return false
   const { before, after, inputs } = transition
-  const isElection = before.currentTerm !== after.currentTerm || isLeaderless(before) || isLeaderless(after) || inputs.some(isElectionMessage)
+  const isElection =
+    before.currentTerm !== after.currentTerm || isLeaderless(before) || isLeaderless(after) || inputs.some(isElectionMessage)
   // A joining node is leaderless too, but takes no part in elections.
   return isElection && configurationOf(before).voters.some(({ node }) => node === before.id)
 }

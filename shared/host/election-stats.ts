@@ -3,7 +3,7 @@ import { leaderOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Millis, Term } from '../raft/types.ts'
 
-export class Elections {
+export class ElectionStats {
   /** The last known leader's term, and the time of its last message. */
   #last: { readonly term: Term; readonly heardAt: Millis } | null = null
   #count = 0
@@ -20,7 +20,7 @@ export class Elections {
   }
 
   /** Call after every step of the main node. */
-  look(before: RaftNode, after: RaftNode, now: Millis): void {
+  update(before: RaftNode, after: RaftNode, now: Millis): void {
     if (after.currentTerm > before.currentTerm) this.#count++
     if (leaderOf(after) === null) return
     // A leader counts as in contact with itself.

@@ -34,7 +34,7 @@ export class FrameIo {
 
   /** Sends messages in as few frames as possible, each to the tab that hosts its receivers. */
   post(cluster: ClusterId, messages: readonly Message[]): void {
-    for (const [tab, readable] of this.#routes.envelop(messages)) {
+    for (const [tab, readable] of this.#routes.groupByTab(messages)) {
       for (const message of readable) this.#countEntries(message)
       for (const frame of encodeFrames(cluster, readable)) this.send(tab, frame)
     }
@@ -46,7 +46,7 @@ export class FrameIo {
     this.#transport.send(tab, frame, mayBeLost)
   }
 
-  hear(frame: Uint8Array): void {
+  countReceived(frame: Uint8Array): void {
     this.#bytes.received += frame.byteLength
   }
 

@@ -13,12 +13,12 @@ import { StateFetcher, StateSender } from './state-transfer.ts'
 import { Carets } from './carets.ts'
 import { CloneDetector } from './clone-detector.ts'
 import { DivergenceDetector } from './divergence.ts'
-import { Elections } from './election-stats.ts'
+import { ElectionStats } from './election-stats.ts'
 import { farewellFrames } from './farewell-frames.ts'
 import { Admission } from './admission.ts'
 import type { HostEvents, HostOptions } from './options.ts'
 import type { Journal, Millis, NodeId, TabId } from './ports.ts'
-import { isLed, looksSame, makesWay, place, unneeded } from './hosted-nodes.ts'
+import { hasKnownLeader, isVisiblyUnchanged, shouldReplaceMain, insertRunner, removedNodes } from './hosted-nodes.ts'
 import { AutopilotDriver, tabsSeen } from './autopilot-driver.ts'
 import { CommandSender } from './command-sender.ts'
 import { Reads } from './reads.ts'
@@ -39,13 +39,13 @@ export class Host {
   readonly reports: Reports = new Reports(this, () => this.#events.changed())
   readonly reads: Reads
   readonly traffic: FrameIo
-  readonly borrowing = new StateFetcher(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
-  readonly elections = new Elections()
+  readonly stateFetcher = new StateFetcher(this, (snapshot) => this.#deliverToAll({ type: 'lent', snapshot }))
+  readonly elections = new ElectionStats()
   readonly carets = new Carets(this, () => this.#events.changed())
   readonly #divergence = new DivergenceDetector(this, (index) => this.#handleMismatch(index))
   readonly #frameHandlers = {
     borrow: new StateSender(this),
-    lend: this.borrowing,
+    lend: this.stateFetcher,
     editing: this.carets,
     report: this.reports,
     checksum: this.#divergence,
@@ -127,27 +127,27 @@ export class Host {
     const { settings, clock } = this.options
     this.#cluster = saved.cluster
     // Only the main node's log is applied, so a main node with an empty log is replaced by one that has a log.
-    if (makesWay(this.main, saved)) this.remove(this.#main!)
+    if (shouldReplaceMain(this.main, saved)) this.remove(this.#main!)
     this.#main ??= saved.node
     const isMain = this.#main === saved.node
     if (isMain && saved.compaction !== null) this.#applier.restore(saved.compaction.snapshot)
     const refused = (refusal: RefusedProposal): void => this.#sender.refused(refusal)
     const runner = new NodeRunner(saved, journal, settings, clock, {
-      admit: (node, inputs) => this.#admission.pass(node, inputs, refused, (message) => this.#send([message])),
+      admit: (node, inputs) => this.#admission.filter(node, inputs, refused, (message) => this.#send([message])),
       accepts: (before, step) => this.#accepts(before, step),
       send: (messages) => this.#send(messages),
       restore: (snapshot) => (isMain ? this.#applier.restore(snapshot) : undefined),
       apply: (entries) => isMain && this.#applier.apply(entries),
       refused: (refusals) => refusals.forEach(refused),
-      read: (output) => this.reads.hear(output),
+      read: (output) => this.reads.handleOutput(output),
       changed: (before, after) => this.#afterStep(runner, before, after),
       stopped: (stopped) => this.#handleStopped(saved.node, stopped),
       waits: (why) => this.#events.waits?.(saved.node, why),
       transition: (transition) => this.#emit(transition),
     })
-    place(this.#runners, saved.node, runner, isMain)
+    insertRunner(this.#runners, saved.node, runner, isMain)
     this.routes.own({ node: saved.node, incarnation: saved.incarnation, nonce: saved.nonce })
-    this.#cloneDetector.look()
+    this.#cloneDetector.update()
     this.announce()
   }
 
@@ -164,7 +164,7 @@ export class Host {
 
   /** Call a few times a second. */
   tick(): void {
-    this.borrowing.look()
+    this.stateFetcher.tick()
     const runner = this.#mainRunner
     if (runner === undefined || runner.node.isContradicted) return
     this.#truncated.tick(runner)
@@ -229,8 +229,8 @@ export class Host {
     if (this.routes.hasMoved(tab, hello)) this.handleTabGone(tab, true)
     const before = this.routes.peer(tab)?.hello
     this.routes.hello(tab, hello, clock.now())
-    this.resting.hear(before, hello)
-    this.#cloneDetector.look()
+    this.resting.handleHello(before, hello)
+    this.#cloneDetector.update()
     if (this.#cluster === null && hello.cluster !== null) {
       this.#cluster = hello.cluster
       this.#events.clusterDiscovered(hello.cluster)
@@ -238,8 +238,8 @@ export class Host {
     // A tab that has just connected or switched from another cluster missed everything sent so far.
     if (isNew || before?.cluster !== hello.cluster) {
       proposals.resend(clock.now())
-      this.reads.again()
-      this.reports.again(tab)
+      this.reads.resend()
+      this.reports.resendTo(tab)
     }
     this.propose()
     this.#events.changed()
@@ -260,16 +260,16 @@ export class Host {
   }
 
   #receive(tab: TabId, bytes: Uint8Array): void {
-    this.traffic.hear(bytes)
+    this.traffic.countReceived(bytes)
     const kind = frameKind(bytes)
     if (kind === 'watch' || kind === 'seen') return this.watching.receive(tab, kind, bytes)
-    if (kind !== null && kind !== 'messages' && kind !== 'faults') return this.#frameHandlers[kind].hear(tab, bytes)
+    if (kind !== null && kind !== 'messages' && kind !== 'faults') return this.#frameHandlers[kind].handleFrame(tab, bytes)
     for (const message of this.traffic.open(bytes, this.#cluster)) {
       const runner = this.#runners.get(message.to)
       if (runner === undefined) this.traffic.count('unknown node')
       else if (this.routes.tabOf(message.from) !== tab) this.traffic.count('not its tab')
       else {
-        if (message.type === 'Farewell') this.#autopilot.hearFarewell(message, this.routes, this.options.clock.now())
+        if (message.type === 'Farewell') this.#autopilot.handleFarewell(message, this.routes, this.options.clock.now())
         runner.deliver([{ type: 'message', message }])
       }
     }
@@ -303,27 +303,38 @@ export class Host {
     const { replica, clock } = this.options
     const now = clock.now()
     const isMain = after.id === this.#main
-    if (isMain) this.elections.look(before, after, now)
+    if (isMain) this.elections.update(before, after, now)
     if (isMain && replica.stop?.type === 'checksum') return this.#handleMismatch(replica.stop.index)
     const tabs = (): ReturnType<typeof tabsSeen> => tabsSeen(this.#buildHello(), this.#hostedSince, this.routes.peers)
-    const own = { level: replica.level, completing: replica.completing, editedBy: this.#admission.editedBy, cannotStore: runner.cannotStore }
+    const own = {
+      level: replica.level,
+      completing: replica.completing,
+      editedBy: this.#admission.editedBy,
+      cannotStore: runner.cannotStore,
+    }
     const advice = this.#autopilot.advise(after, tabs, own, now)
     const mark = this.#marks.due(after, isMain, replica, this.#admission.isLevelNeeded)
-    const rest = this.resting.hasTurned(before, after) ? ({ type: 'rest' } as const) : null
+    const rest = this.resting.afterStep(before, after) ? ({ type: 'rest' } as const) : null
     for (const input of [advice, mark, rest]) if (input !== null) runner.deliver([input])
     const taken = isMain ? this.#applier.snapshotDue(after) : null
     if (taken !== null) this.#deliverToAll(taken)
     if (isMain) this.propose()
-    for (const node of unneeded(after, this.#main, this.#runners.keys())) this.#events.removed(node)
+    for (const node of removedNodes(after, this.#main, this.#runners.keys())) this.#events.removed(node)
     this.options.transport.vote?.(this.hosted.some((node) => isVoter(configurationOf(node), node.id)))
-    if (looksSame(before, after)) return
-    if (isMain && isLed(before) !== isLed(after) && this.#buildHello().led !== undefined) this.reports.ledChanged()
-    this.reports.soon()
+    if (isVisiblyUnchanged(before, after)) return
+    if (isMain && hasKnownLeader(before) !== hasKnownLeader(after) && this.#buildHello().led !== undefined)
+      this.reports.handleLeaderChange()
+    this.reports.schedule()
     this.#events.changed()
   }
 
   #buildHello(): Hello {
-    const seen = { cluster: this.#cluster, late: this.#autopilot.isLate, isLed: this.reports.saysLed, activity: this.resting.activity }
+    const seen = {
+      cluster: this.#cluster,
+      late: this.#autopilot.isLate,
+      isLed: this.reports.reportsLeader,
+      activity: this.resting.activity,
+    }
     return ownHello({ ...this.options, ...seen, person: this.#person }, this.options.replica, this.#runners)
   }
 
@@ -332,7 +343,7 @@ export class Host {
   }
 
   #emit(transition: Transition): void {
-    this.watching.hear(transition)
+    this.watching.handleTransition(transition)
     this.#events.transition?.(transition)
   }
 

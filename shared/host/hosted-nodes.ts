@@ -5,18 +5,18 @@ import type { Replayed } from '../wire/journal-replay.ts'
 import type { NodeId } from './ports.ts'
 
 /** Nodes other than the main one that are no longer members: by their own log, or by that of a leader in this tab. */
-export function unneeded(node: RaftNode, main: NodeId | null, hosted: Iterable<NodeId>): readonly NodeId[] {
+export function removedNodes(node: RaftNode, main: NodeId | null, hosted: Iterable<NodeId>): readonly NodeId[] {
   const leads = node.role.name === 'leader' && node.log.termAt(node.commitIndex) === node.currentTerm
   return [...hosted].filter((other) => other !== main && (other === node.id || leads) && isRemoved(node, other))
 }
 
 /** True if the main node has an empty log and the other one does not. */
-export function makesWay(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
+export function shouldReplaceMain(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
   return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
 }
 
 /** Adds a node to `running`. The main node goes first, because the leader admits the first node that a HELLO names. */
-export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
+export function insertRunner<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMain: boolean): void {
   const others = isMain ? [...running] : []
   if (isMain) running.clear()
   running.set(node, runner)
@@ -24,7 +24,7 @@ export function place<R>(running: Map<NodeId, R>, node: NodeId, runner: R, isMai
 }
 
 /** True if a step changed nothing visible, as with most heartbeats. */
-export function looksSame(before: RaftNode, after: RaftNode): boolean {
+export function isVisiblyUnchanged(before: RaftNode, after: RaftNode): boolean {
   return (
     before.log === after.log &&
     before.commitIndex === after.commitIndex &&
@@ -36,6 +36,6 @@ export function looksSame(before: RaftNode, after: RaftNode): boolean {
 }
 
 /** True if the node exists and is the leader or knows the leader. */
-export function isLed(node: RaftNode | null): boolean {
+export function hasKnownLeader(node: RaftNode | null): boolean {
   return node !== null && leaderOf(node) !== null
 }

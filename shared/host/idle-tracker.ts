@@ -48,14 +48,14 @@ export class IdleTracker {
   }
 
   /** True if this tab has nodes and all of them are idle. */
-  get isResting(): boolean {
+  get isIdle(): boolean {
     const { hosted } = this.#host
     return hosted.length > 0 && hosted.every(({ rests }) => rests)
   }
 
   get activity(): Activity {
     if (this.#host.options.clock.now() < this.#usedUntil) return 'active'
-    return this.isResting ? 'resting' : 'idle'
+    return this.isIdle ? 'resting' : 'idle'
   }
 
   /** Records user activity in this tab. Called often, so it must be cheap. */
@@ -68,7 +68,7 @@ export class IdleTracker {
   }
 
   /** Handles a peer's HELLO. `before` is that peer's previous one. */
-  hear(before: Hello | undefined, { activity }: Hello): void {
+  handleHello(before: Hello | undefined, { activity }: Hello): void {
     const isAwake = before?.activity === 'resting' && activity !== 'resting'
     // A newly connected tab may restore the majority, so an idle leaderless node should campaign again.
     const mayHaveQuorum = before === undefined && this.#host.hosted.some((node) => node.rests && leaderOf(node) === null)
@@ -77,7 +77,7 @@ export class IdleTracker {
   }
 
   /** Call after every step of a local node. Returns true if the node is the leader or leaderless, and should go idle now. */
-  hasTurned(before: RaftNode, after: RaftNode): boolean {
+  afterStep(before: RaftNode, after: RaftNode): boolean {
     const { options, routes } = this.#host
     const now = options.clock.now()
     const isLeaderless = leaderOf(before) === null && leaderOf(after) === null
@@ -102,7 +102,7 @@ export class IdleTracker {
     const { activity } = this
     if (activity === this.#published) return
     this.#published = activity
-    this.ticks.rest(activity === 'resting')
+    this.ticks.setIdle(activity === 'resting')
     this.#host.resendHello(true)
     this.#updateIdleLinks()
   }

@@ -26,7 +26,7 @@ export interface NodeIdentity {
 export type InitialState = Pick<Replayed, 'term' | 'votedFor' | 'commitIndex' | 'entries'>
 
 /** Creates a node with an empty log, to join an existing cluster as a learner. */
-export function mint(disk: Disk, identity: NodeIdentity): Promise<Result<OpenedNode, SaveError>> {
+export function createEmptyNode(disk: Disk, identity: NodeIdentity): Promise<Result<OpenedNode, SaveError>> {
   return create(disk, identity, { term: 0, votedFor: null, commitIndex: 0, entries: [] })
 }
 

@@ -1,5 +1,5 @@
 /** The options and events of `Host`. */
-import type { Words } from '../trace/node-view.ts'
+import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Device } from '../wire/hello.ts'
@@ -22,7 +22,7 @@ export interface HostOptions {
   /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly shows?: (() => string) | undefined
   /** Gives a command a short label, for cluster panels. */
-  readonly words?: Words | undefined
+  readonly words?: CommandLabeler | undefined
   /** False for guests. */
   readonly votes: boolean
   readonly settings: Settings

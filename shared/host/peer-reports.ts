@@ -5,7 +5,7 @@ import type { RaftNode } from '../raft/node.ts'
 import { decodeReport, encodeReport } from '../wire/report.ts'
 import type { NodeReport } from '../wire/report.ts'
 import type { HostContext } from './host-context.ts'
-import { isLed } from './hosted-nodes.ts'
+import { hasKnownLeader } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { TracePublisher } from './trace-publisher.ts'
 
@@ -42,7 +42,7 @@ export class Reports {
   }
 
   /** Handles a report frame. Malformed frames and those of another cluster are counted and dropped. */
-  hear(tab: TabId, bytes: Uint8Array): void {
+  handleFrame(tab: TabId, bytes: Uint8Array): void {
     const read = decodeReport(bytes)
     if (read.ok && read.value.cluster === this.#host.cluster) this.#reports.set(tab, read.value.nodes)
     else this.#host.traffic.count('report')
@@ -55,23 +55,23 @@ export class Reports {
   }
 
   /** Sends the next report to this tab even if nothing changed, because the tab has not received one yet. */
-  again(tab: TabId): void {
+  resendTo(tab: TabId): void {
     this.#sent.delete(tab)
-    this.soon()
+    this.schedule()
   }
 
   /** Whether this tab reports to its peers that it has a leader. */
-  get saysLed(): boolean {
-    return isLed(this.#host.main) || this.#cancelDelay !== null
+  get reportsLeader(): boolean {
+    return hasKnownLeader(this.#host.main) || this.#cancelDelay !== null
   }
 
   /** Call when the main node loses or finds a leader. */
-  ledChanged(): void {
+  handleLeaderChange(): void {
     const { main, options } = this.#host
     if (this.#cancelDelay !== null) {
       this.#cancelDelay()
       this.#cancelDelay = null
-    } else if (isLed(main) || !this.#isLarge) this.#host.resendHello()
+    } else if (hasKnownLeader(main) || !this.#isLarge) this.#host.resendHello()
     else this.#cancelDelay = options.clock.wake(options.clock.now() + LEADERLESS_DELAY_MS, () => this.#reportLeaderless())
   }
 
@@ -80,10 +80,10 @@ export class Reports {
     // The tab may have switched to another cluster over the same peer links.
     if (this.#host.hosted.length === 0) return
     this.#host.resendHello()
-    this.soon()
+    this.schedule()
   }
 
-  soon(): void {
+  schedule(): void {
     if (this.#isDue) return
     this.#isDue = true
     const { clock } = this.#host.options
@@ -97,7 +97,7 @@ export class Reports {
   #broadcast(): void {
     const { cluster, hosted, routes, traffic, watching } = this.#host
     if (cluster === null || hosted.length === 0) return
-    const isSummaryEnough = this.#isLarge && this.saysLed
+    const isSummaryEnough = this.#isLarge && this.reportsLeader
     const nodes = hosted.map(reportOf)
     const current = { whole: JSON.stringify(nodes), gist: nodes.map(summaryOf).join() }
     const report = encodeReport({ cluster, nodes })

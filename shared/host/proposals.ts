@@ -2,14 +2,14 @@
 import type { RefusedProposal } from '../raft/step-context.ts'
 import type { Command, NodeId, Term, Index } from '../raft/types.ts'
 import { LIMITS, TIMES } from '../limits.ts'
-import { birthOf, ownerOf, sessionName } from '../replica/session-name.ts'
+import { sessionCreatedAt, ownerOf, sessionName } from '../replica/session-name.ts'
 import type { HostedReplica, PendingCommand } from './hosted-replica.ts'
 import type { Millis } from './ports.ts'
 
 export type { PendingCommand } from './hosted-replica.ts'
 
 /** What `Proposals` needs to know about the replica that applies its commands. */
-export type Agreed = Pick<HostedReplica<unknown>, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
+export type AgreedState = Pick<HostedReplica<unknown>, 'time' | 'lastSeq' | 'resultOf' | 'isExpired' | 'isStale' | 'decide'>
 
 /** Rewrites a command for the cluster's current level. Null if that is not possible. */
 type Downgrade = (bytes: Uint8Array) => Uint8Array | null
@@ -148,7 +148,7 @@ export class Proposals<R> {
    * The commands to propose now. Each is sent once for a leader and term, and again after a refusal or two seconds without progress. New
    * commands wait until the sessions taken over are complete.
    */
-  due(leader: NodeId | null, term: Term, now: Millis, early?: Early): readonly Command[] {
+  due(leader: NodeId | null, term: Term, now: Millis, early?: DependencyCheck): readonly Command[] {
     if (leader === null || this.count === 0) return []
     const to = `${leader} ${term}`
     if (to !== this.#sentTo) this.resend(now)
@@ -206,8 +206,9 @@ export class Proposals<R> {
     const from = reason === 'gap' ? expected : seq
     for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false
     const isMissing = reason === 'gap' && !queue.waiting.has(expected)
-    if (isMissing && expected <= queue.settled) queue.lacksSince ??= now
-    if (isMissing && queue.lacksSince !== null && now - queue.lacksSince >= timeout) queue.settled = Math.min(queue.settled, expected - 1)
+    if (isMissing && expected <= queue.settled) queue.missingSince ??= now
+    if (isMissing && queue.missingSince !== null && now - queue.missingSince >= timeout)
+      queue.settled = Math.min(queue.settled, expected - 1)
     if (isMissing && expected > queue.settled) this.#fill(queue, expected)
     if (reason === 'invalid') this.#downgradeAll(queue, seq)
     // Resend immediately after the first gap refusal, and batch any that follow within a heartbeat. Resending after each one would double
@@ -230,7 +231,7 @@ export class Proposals<R> {
   }
 
   /** Call after the replica restored a snapshot. Settles the commands in it, which were not reported individually. */
-  restored(machine: Agreed, now: Millis): void {
+  restored(machine: AgreedState, now: Millis): void {
     for (const queue of [...this.#older, this.#own]) {
       const { session } = queue
       const last = machine.lastSeq(session)
@@ -247,14 +248,14 @@ export class Proposals<R> {
    * Settles the commands of expired sessions, whether they were applied or not. They are never sent again under another name. Also starts
    * a new session for this page before its own can expire.
    */
-  expire(machine: Agreed, now: Millis): void {
+  expire(machine: AgreedState, now: Millis): void {
     const expired = [...this.#older, this.#own].filter(({ session }) => machine.isExpired(session))
     for (const waiting of expired.flatMap(inOrder)) this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)
     const { session, last, waiting } = this.#own
     if (waiting.size > 0 || !machine.isStale(session)) return
     const next = sessionName(machine.time, ownerOf(session))
     // A session with the same name would use the same numbers again.
-    if (birthOf(next) <= birthOf(session)) return
+    if (sessionCreatedAt(next) <= sessionCreatedAt(session)) return
     if (last > 0) this.#store.drop(session)
     this.#own = newQueue(next)
   }
@@ -264,7 +265,7 @@ export class Proposals<R> {
     const waiting = queue?.waiting.get(seq)
     if (!queue || !waiting) return null
     queue.waiting.delete(seq)
-    queue.lacksSince = null
+    queue.missingSince = null
     this.#progressAt = now
     queue.settled = queue.waiting.size === 0 ? Math.max(queue.settled, seq) : firstSeq(queue) - 1
     if (queue !== this.#own && queue.waiting.size === 0) {
@@ -323,9 +324,9 @@ export interface StoredSession {
 }
 
 /** Commands of earlier pages and clusters can be due before those that they depend on. They are held back, up to a timeout. */
-export interface Early {
+export interface DependencyCheck {
   readonly is: (command: PendingCommand) => boolean
-  readonly patience: Millis
+  readonly timeout: Millis
 }
 
 /** One session. Its commands are numbered without gaps and applied in that order. */
@@ -335,7 +336,7 @@ export interface SessionQueue {
   last: number
   readonly waiting: Map<number, WaitingCommand>
   /** When the leader first asked for a command that was agreed in another cluster of the list. Null if it is not asking. */
-  lacksSince: Millis | null
+  missingSince: Millis | null
   /** This session is sent before all others, even while they are held back. */
   readonly isFirst: boolean
   /** Results from this seq on are never acknowledged, so the session table retains them. */
@@ -343,7 +344,7 @@ export interface SessionQueue {
 }
 
 function newQueue(session: string): SessionQueue {
-  return { session, settled: 0, last: 0, waiting: new Map(), lacksSince: null, isFirst: false, unconfirmedFrom: Infinity }
+  return { session, settled: 0, last: 0, waiting: new Map(), missingSince: null, isFirst: false, unconfirmedFrom: Infinity }
 }
 
 /** A Map keeps insertion order, and commands are inserted in order of seq. */
@@ -356,14 +357,18 @@ function firstSeq(queue: SessionQueue): number {
   return queue.last + 1
 }
 
-function isHeldBack(waiting: WaitingCommand, { is, patience: timeout }: Early, now: Millis): boolean {
+function isHeldBack(waiting: WaitingCommand, { is, timeout }: DependencyCheck, now: Millis): boolean {
   if (!is(waiting)) return false
   waiting.earlySince ??= now
   return now - waiting.earlySince < timeout
 }
 
 /** Merges a stored session's commands with those of the same session that are pending here, preserving their callers. Sorted by seq. */
-function mergeCommands({ session, commands }: StoredSession, since: Millis, before: SessionQueue | undefined): ReadonlyMap<number, WaitingCommand> {
+function mergeCommands(
+  { session, commands }: StoredSession,
+  since: Millis,
+  before: SessionQueue | undefined,
+): ReadonlyMap<number, WaitingCommand> {
   const all = new Map<number, WaitingCommand>()
   for (const { seq, command, place } of commands) all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   if (before === undefined) return all

@@ -7,7 +7,7 @@ import { TIMES } from '../limits.ts'
 import type { Clock, Millis } from './ports.ts'
 
 /** The node through which reads are requested. */
-export interface Asker {
+export interface ReadingNode {
   readonly node: RaftNode
   readonly incarnation: number
   deliver(inputs: readonly { readonly type: 'read'; readonly id: ReadId }[]): void
@@ -49,7 +49,7 @@ export class Reads {
   }
 
   /** Sends pending requests to the leader: once per leader and term, and again after a timeout. */
-  ask(reader: Asker): void {
+  ask(reader: ReadingNode): void {
     if (this.#unbatched.length === 0 && this.#requests.size === 0) return
     const now = this.#clock.now()
     const leader = leaderOf(reader.node)
@@ -59,7 +59,7 @@ export class Reads {
     }
     if (leader === null) return
     const to = `${leader} ${reader.node.currentTerm}`
-    if (to !== this.#sentTo || now >= this.#sentAt + TIMES.resend) this.again()
+    if (to !== this.#sentTo || now >= this.#sentAt + TIMES.resend) this.resend()
     if (now < this.#heldUntil) return this.#scheduleRetry(reader, this.#heldUntil)
     const due = [...this.#requests].filter(([, { isSent }]) => !isSent)
     for (const [, request] of due) request.isSent = true
@@ -72,13 +72,13 @@ export class Reads {
   }
 
   /** Marks all requests as unsent, for example after reconnecting. */
-  again(): void {
+  resend(): void {
     for (const request of this.#requests.values()) request.isSent = false
     this.#heldUntil = -Infinity
   }
 
   /** Handles the read results in the output of a step. */
-  hear({ answer, unanswered }: Pick<Output, 'answer' | 'unanswered'>): void {
+  handleOutput({ answer, unanswered }: Pick<Output, 'answer' | 'unanswered'>): void {
     for (const { id, index } of answer) {
       // A stopped replica never reaches the read index, so it must not answer.
       if (index > this.#lastApplied()) continue
@@ -95,7 +95,7 @@ export class Reads {
     }
   }
 
-  #scheduleRetry(reader: Asker, at: Millis): void {
+  #scheduleRetry(reader: ReadingNode, at: Millis): void {
     this.#cancelWake?.()
     this.#cancelWake = this.#requests.size === 0 ? null : this.#clock.wake(at, () => this.ask(reader))
   }

@@ -54,7 +54,7 @@ export class Routes {
   }
 
   /** Groups messages by the tab that hosts their receiver. Messages to nodes that no connected tab hosts are dropped. */
-  envelop(messages: readonly Message[]): ReadonlyMap<TabId, readonly Message[]> {
+  groupByTab(messages: readonly Message[]): ReadonlyMap<TabId, readonly Message[]> {
     const byTab = new Map<TabId, Message[]>()
     for (const message of messages) {
       const tab = this.tabOf(message.to)
@@ -109,11 +109,11 @@ export class Routes {
       this.#people.set(node, hello.person)
       if (!this.#isClone(hosted)) this.#seen.set(node, { incarnation, nonce, tab })
     }
-    return this.copiesOf(tab)
+    return this.clonesOf(tab)
   }
 
   /** The nodes that a tab claims to host but that are known to be clones. */
-  copiesOf(tab: TabId): readonly NodeId[] {
+  clonesOf(tab: TabId): readonly NodeId[] {
     const hosted = this.#peers.get(tab)?.hello.hosted ?? []
     return hosted.filter((one) => this.#isClone(one)).map(({ node }) => node)
   }

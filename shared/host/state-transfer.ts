@@ -9,7 +9,7 @@ import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index, Snapshot } from '../raft/types.ts'
 import { decodeLend, encodeBorrow, decodeBorrow, encodeLend, type Lend, type Voter, type Borrow } from '../wire/state-transfer.ts'
 import type { HostContext } from './host-context.ts'
-import { isLed } from './hosted-nodes.ts'
+import { hasKnownLeader } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Reports } from './peer-reports.ts'
 import type { PeerTab } from './routes.ts'
@@ -74,12 +74,13 @@ export class StateFetcher {
   }
 
   /** Call periodically. Starts a transfer when one is needed, and times out a stalled one. */
-  look(): void {
+  tick(): void {
     const { main, options } = this.#host
     const now = options.clock.now()
-    if (main === null || isLed(main) || isMember(configurationOf(main), main.id)) this.#hadLeaderAt = null
+    if (main === null || hasKnownLeader(main) || isMember(configurationOf(main), main.id)) this.#hadLeaderAt = null
     this.#hadLeaderAt ??= now
-    if (main === null || now - this.#hadLeaderAt < LEADER_WAIT || (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT)) return
+    if (main === null || now - this.#hadLeaderAt < LEADER_WAIT || (this.#transfer !== null && now - this.#transfer.askedAt < CHUNK_TIMEOUT))
+      return
     if (this.#transfer !== null) this.#refuse(this.#transfer.from, 'no answer')
     const from = now < this.#pausedUntil ? null : this.#newest(main, now)
     if (from === null) return
@@ -88,7 +89,7 @@ export class StateFetcher {
   }
 
   /** Handles a lend frame, which carries one chunk. */
-  hear(tab: TabId, frame: Uint8Array): void {
+  handleFrame(tab: TabId, frame: Uint8Array): void {
     const read = decodeLend(frame)
     if (!read.ok) return this.#refuse(tab, read.error.type)
     return read.value.cluster === this.#host.cluster ? this.#handleChunk(tab, read.value) : this.#refuse(tab, 'another cluster')
@@ -116,7 +117,8 @@ export class StateFetcher {
     if (transfer === null || transfer.from !== tab) return this.#host.traffic.count('lent: not asked for')
     if (lend.offset === 0) [transfer.of, transfer.pieces, transfer.length] = [lend, [], 0]
     const { of } = transfer
-    const isNext = of !== null && of.index === lend.index && of.size === lend.size && of.hash === lend.hash && transfer.length === lend.offset
+    const isNext =
+      of !== null && of.index === lend.index && of.size === lend.size && of.hash === lend.hash && transfer.length === lend.offset
     if (!isNext || lend.bytes.length === 0) return this.#refuse(tab, 'out of order')
     transfer.pieces = [...transfer.pieces, lend.bytes]
     transfer.length += lend.bytes.length
@@ -173,7 +175,7 @@ export class StateSender {
   }
 
   /** Handles a borrow frame, which requests one chunk. */
-  hear(tab: TabId, frame: Uint8Array): void {
+  handleFrame(tab: TabId, frame: Uint8Array): void {
     const { cluster, traffic } = this.#host
     const read = decodeBorrow(frame)
     if (!read.ok) traffic.count(`lent: ${read.error.type}`)
@@ -184,7 +186,7 @@ export class StateSender {
   #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
     const { main, traffic, options, routes } = this.#host
     // If there is a leader, the leader admits or refuses the tab (C13).
-    if (this.#isTooOld(tab)) return isLed(main) ? traffic.count('lent: too old') : options.transport.refuse(tab, 'protocol')
+    if (this.#isTooOld(tab)) return hasKnownLeader(main) ? traffic.count('lent: too old') : options.transport.refuse(tab, 'protocol')
     if (!this.#mayServe(tab)) return traffic.count('lent: too fast')
     const state = main === null ? null : this.#stateFor(main, index)
     if (main === null || state === null) return traffic.count('lent: nothing to lend')

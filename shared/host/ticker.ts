@@ -22,7 +22,7 @@ export class Ticks {
     this.#clock = clock
   }
 
-  get areRare(): boolean {
+  get isIdle(): boolean {
     return this.#isIdle
   }
 
@@ -38,7 +38,7 @@ export class Ticks {
   }
 
   /** Switches idle mode. Leaving it reschedules all timers, so that none waits longer than its normal interval. */
-  rest(isIdle: boolean): void {
+  setIdle(isIdle: boolean): void {
     if (isIdle === this.#isIdle) return
     this.#isIdle = isIdle
     if (!isIdle) for (const tick of this.#ticks) this.#schedule(tick)

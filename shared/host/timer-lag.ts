@@ -24,7 +24,7 @@ export class TimerLag {
   constructor(clock: Pick<Clock, 'now'>, ticks: Ticks, changed: () => void) {
     this.#changed = changed
     // Ignore lag in idle mode: a device that saves power delays timers, which does not predict their lag when it is in use.
-    ticks.every(SAMPLE_INTERVAL, (late) => this.#addSample(clock.now(), ticks.areRare ? 0 : late))
+    ticks.every(SAMPLE_INTERVAL, (late) => this.#addSample(clock.now(), ticks.isIdle ? 0 : late))
   }
 
   get isLate(): boolean {

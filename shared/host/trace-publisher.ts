@@ -17,7 +17,7 @@ const WATCHERS_MAX = 16
 /** Buffer limit: more events than one flush could send. */
 const BUFFER_MAX = 1_000
 
-type WatchedHost = HostContext & { readonly resting: Pick<IdleTracker, 'ticks'>; readonly reports: { soon(): void } }
+type WatchedHost = HostContext & { readonly resting: Pick<IdleTracker, 'ticks'>; readonly reports: { schedule(): void } }
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
 type EventBatch = Omit<SeenEvents, 'cluster'>
@@ -25,7 +25,7 @@ type EventBatch = Omit<SeenEvents, 'cluster'>
 interface Watcher {
   readonly looking: number
   /** Flushes since the subscription was last renewed. */
-  told: number
+  flushes: number
   /** Frames of earlier elections, sent with new events when the frame size limit allows. */
   past: readonly Uint8Array[]
 }
@@ -49,7 +49,7 @@ export class TracePublisher {
   }
 
   /** Called within a node's step, so it must not throw: that would stop the node. */
-  hear(transition: Transition): void {
+  handleTransition(transition: Transition): void {
     try {
       this.#record(transition)
     } catch {
@@ -58,9 +58,9 @@ export class TracePublisher {
   }
 
   #record(transition: Transition): void {
-    this.#electionHistory.hear(transition)
+    this.#electionHistory.handleTransition(transition)
     if (this.#watchers.size === 0 && this.#ownPanel === null) return
-    const events = this.#recorder.hear(transition, this.#host.options.clock.now())
+    const events = this.#recorder.handleTransition(transition, this.#host.options.clock.now())
     if (this.#buffer !== null && this.#buffer.length < BUFFER_MAX) this.#buffer.push(...events)
     else this.#buffer = null
   }
@@ -96,13 +96,13 @@ export class TracePublisher {
   #subscribe(tab: TabId, looking: number): void {
     const known = this.#watchers.get(tab)
     if (known?.looking === looking) {
-      known.told = 0
+      known.flushes = 0
       return
     }
     if (known === undefined && this.#watchers.size >= WATCHERS_MAX) return
     this.#flush()
-    this.#watchers.set(tab, { looking, told: 0, past: this.#pastElections().flatMap((seen) => this.#frames(seen)) })
-    this.#host.reports.soon()
+    this.#watchers.set(tab, { looking, flushes: 0, past: this.#pastElections().flatMap((seen) => this.#frames(seen)) })
+    this.#host.reports.schedule()
     this.#restartStream()
   }
 
@@ -118,12 +118,12 @@ export class TracePublisher {
 
   #fullState(): Event[] {
     const { hosted, options } = this.#host
-    return [...this.#recorder.draw(hosted, options.clock.now())]
+    return [...this.#recorder.recordState(hosted, options.clock.now())]
   }
 
   #startFlushing(): void {
     this.#endTicks ??= this.#host.resting.ticks.every(FLUSH_INTERVAL, () => {
-      for (const [tab, watcher] of this.#watchers) if (watcher.told++ > FLUSHES_MAX) this.#watchers.delete(tab)
+      for (const [tab, watcher] of this.#watchers) if (watcher.flushes++ > FLUSHES_MAX) this.#watchers.delete(tab)
       this.#flush()
       if (this.#watchers.size > 0 || this.#ownPanel !== null) return
       this.#endTicks?.()

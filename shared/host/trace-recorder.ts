@@ -3,30 +3,30 @@ import type { Message } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Input } from '../raft/step.ts'
 import type { Command, Millis, NodeId } from '../raft/types.ts'
-import { noteOf } from '../trace/message-summary.ts'
-import { changesOf, portraitOf } from '../trace/node-view.ts'
-import type { Words } from '../trace/node-view.ts'
+import { summarizeMessage } from '../trace/message-summary.ts'
+import { changesOf, nodeViewOf } from '../trace/node-view.ts'
+import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Event, MessageSummary, NodeView } from '../trace/types.ts'
 import type { Transition } from './transition.ts'
 
 /** Records the nodes of one tab. All times are by that tab's clock; `shifted` converts them. */
 export class Recorder {
-  readonly #label: Words
+  readonly #label: CommandLabeler
   /** Nodes that were recorded in full once. */
   readonly #recorded = new Set<NodeId>()
   /** The newest recorded command of each session. */
   readonly #lastSeq = new Map<string, number>()
 
   /** `label` gives a command a short description. */
-  constructor(label: Words) {
+  constructor(label: CommandLabeler) {
     this.#label = label
   }
 
   /** The events of a transition that happened at `at`, usually one or none. A node's full state is recorded the first time it appears. */
-  hear(transition: Transition, at: Millis): readonly Event[] {
+  handleTransition(transition: Transition, at: Millis): readonly Event[] {
     switch (transition.type) {
       case 'started':
-        return this.draw([transition.after], at)
+        return this.recordState([transition.after], at)
       case 'stepped':
         return this.#stepped(transition, at)
       case 'saved':
@@ -40,15 +40,15 @@ export class Recorder {
   }
 
   /** Events with the full state of these nodes, for a recording that begins now. */
-  draw(nodes: readonly RaftNode[], at: Millis): readonly Event[] {
+  recordState(nodes: readonly RaftNode[], at: Millis): readonly Event[] {
     return nodes.flatMap((node) => {
       this.#recorded.add(node.id)
-      return [...stepEvents(node.id, at, [], [], { log: NO_LOG }), ...stepEvents(node.id, at, [], [], portraitOf(node, this.#label))]
+      return [...stepEvents(node.id, at, [], [], { log: NO_LOG }), ...stepEvents(node.id, at, [], [], nodeViewOf(node, this.#label))]
     })
   }
 
   /** Records that a client submitted a command at this node, even if no leader is known. Empty if the command was recorded before. */
-  ask(node: NodeId, { header, bytes }: Pick<Command, 'header' | 'bytes'>, at: Millis): readonly Event[] {
+  recordCommand(node: NodeId, { header, bytes }: Pick<Command, 'header' | 'bytes'>, at: Millis): readonly Event[] {
     const { session, seq } = header
     if (seq <= (this.#lastSeq.get(session) ?? 0)) return []
     this.#lastSeq.set(session, seq)
@@ -57,10 +57,10 @@ export class Recorder {
 
   #stepped({ node, before, after, inputs, output }: Extract<Transition, { type: 'stepped' }>, at: Millis): readonly Event[] {
     const commands = inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
-    const submitted = commands.flatMap((command) => this.ask(node, command, at))
+    const submitted = commands.flatMap((command) => this.recordCommand(node, command, at))
     const said = output.send.flatMap((outgoing) => (outgoing.after === null ? [outgoing.message] : []))
     const heard = inputs.flatMap(messageIn)
-    if (!this.#recorded.has(node)) return [...submitted, ...this.draw([after], at), ...stepEvents(node, at, heard, said)]
+    if (!this.#recorded.has(node)) return [...submitted, ...this.recordState([after], at), ...stepEvents(node, at, heard, said)]
     const { now, isLogAnew } = changesOf(before, after, this.#label)
     const cleared = isLogAnew ? stepEvents(node, at, [], [], { log: NO_LOG }) : []
     return [...submitted, ...cleared, ...stepEvents(node, at, heard, said, now)]
@@ -98,6 +98,6 @@ function stepEvents(
   now: Extract<Event, { is: 'turn' }>['now'] = {},
 ): readonly Event[] {
   if (heard.length === 0 && said.length === 0 && Object.keys(now).length === 0) return []
-  const summarize = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(noteOf)
+  const summarize = (messages: readonly Message[]): readonly MessageSummary[] => messages.map(summarizeMessage)
   return [{ at, is: 'turn', node, heard: summarize(heard), said: summarize(said), now }]
 }

@@ -67,7 +67,7 @@ export function plainTransition(transition: Transition): PlainTransition {
 }
 
 /** The entries that this step added to the log. They may have replaced others. */
-export function entriesTaken(transition: Transition): readonly Entry[] {
+export function entriesAppended(transition: Transition): readonly Entry[] {
   if (transition.type !== 'stepped') return []
   const { log } = transition.after
   return log === transition.before.log ? [] : log.slice(log.divergence(transition.before.log))

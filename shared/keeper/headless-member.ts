@@ -1,6 +1,6 @@
 /** Supervises a member that has no page and no user: reports when it has failed, and hands its vote over before it leaves (A18). */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import { isLeavingServer } from '../host/autopilot-driver.ts'
 import type { Clock, Millis } from '../host/ports.ts'
 import type { StorageError } from '../supervisor/storage-errors.ts'
@@ -21,7 +21,7 @@ export const STOP_WITHIN: Millis = 10_000
 
 export interface HeadlessClient {
   readonly host: Host
-  readonly lack: StorageError | null
+  readonly storageError: StorageError | null
   readonly phase: Phase
   readonly canForceNewCluster: boolean
   forceNewCluster(): Promise<boolean>
@@ -34,7 +34,7 @@ export interface HeadlessPorts {
   /** Sends the farewell, and releases the peer links and locks. */
   leave(): void
   /** Called once, when the member should be closed. It may be opened again, as a page is reloaded. */
-  inTrouble(this: void, reason: ReasonToClose): void
+  onFailure(this: void, reason: ReasonToClose): void
 }
 
 export class HeadlessMember<L extends HeadlessClient> {
@@ -72,18 +72,18 @@ export class HeadlessMember<L extends HeadlessClient> {
    * Forces a new cluster as soon as that is possible, unless a leader appears first. Used after a restore from a backup: the restored node
    * is retired, and may have been the only voter. The restore counts as the operator's decision to continue without it (G4).
    */
-  goOn(): void {
+  forceWhenPossible(): void {
     const { clock } = this.#ports
-    if (this.#hasEnded || isLed(this.client.host.main)) return
+    if (this.#hasEnded || hasKnownLeader(this.client.host.main)) return
     if (this.client.canForceNewCluster) void this.client.forceNewCluster()
-    clock.wake(clock.now() + FORCE_RETRY_INTERVAL, () => this.goOn())
+    clock.wake(clock.now() + FORCE_RETRY_INTERVAL, () => this.forceWhenPossible())
   }
 
   /** Call whenever the client's state may have changed. */
   update(): void {
     if (this.#hasEnded) return
     const { clock } = this.#ports
-    const { lack: storageError, phase, host } = this.client
+    const { storageError, phase, host } = this.client
     if (phase.at === 'stopped') this.#fail(isCopied(phase) ? 'copied' : 'stopped')
     // A leader that cannot store blocks all commits, so a lasting storage error closes the member.
     else if (storageError !== null) this.#cancelStorageTimer ??= clock.wake(clock.now() + STORAGE_GRACE, () => this.#fail(storageError))
@@ -96,7 +96,7 @@ export class HeadlessMember<L extends HeadlessClient> {
 
   #fail(reason: ReasonToClose): void {
     this.#end()
-    this.#ports.inTrouble(reason)
+    this.#ports.onFailure(reason)
   }
 
   #end(): void {

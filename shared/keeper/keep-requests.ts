@@ -3,7 +3,7 @@
  * permanently. A Stop is remembered, and repeated to a server that was restored from an older backup.
  */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Clock, Millis, NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
@@ -126,7 +126,8 @@ export class KeepRequests {
     const areConnected = abandoned.some((node) => routes.tabOf(node) !== null)
     // After Stop, a keeper may still become a voter while it is connected. After Keep, a keeper that has reconnected was not lost after
     // all.
-    if (this.#replaced.length > 0 ? !needsThem || (areConnected && isLed(main)) : !needsThem && !areConnected) return this.#finish()
+    if (this.#replaced.length > 0 ? !needsThem || (areConnected && hasKnownLeader(main)) : !needsThem && !areConnected)
+      return this.#finish()
     this.#stuckSince = needsThem && client.canForceNewCluster ? (this.#stuckSince ?? now) : null
     if (this.#stuckSince === null || now - this.#stuckSince < FORCE_AFTER) return
     this.#stuckSince = null

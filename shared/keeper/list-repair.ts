@@ -3,7 +3,7 @@
  * a restored backup, and the rest comes from the tabs. The damaged journal stays until the list is no longer kept.
  */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
@@ -24,7 +24,7 @@ interface DamageReports {
 interface RepairedMember {
   readonly client: { readonly host: Host }
   /** Forces a new cluster as soon as that is possible, unless a leader appears first. */
-  goOn(): void
+  forceWhenPossible(): void
 }
 
 export class ListRepair {
@@ -63,14 +63,14 @@ export class ListRepair {
   /** Call whenever the member may have changed. */
   update(member: RepairedMember): void {
     const { host } = member.client
-    if (isLed(host.main)) {
+    if (hasKnownLeader(host.main)) {
       this.#isForcing = false
       if (!this.#isRepaired && hasRejoined(host)) this.#finish()
     } else if (!this.#isForcing && hasLostItsVoter(host)) {
       this.#isForcing = true
       this.#isRepaired = false
       this.#problems.report('damaged-list', 'the journal of its voter is lost', this.#room)
-      member.goOn()
+      member.forceWhenPossible()
     }
   }
 

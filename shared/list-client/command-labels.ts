@@ -9,7 +9,7 @@ const LABEL_MAX = 40
 const characters = new Intl.Segmenter('en')
 
 /** Empty if this build cannot read the command. */
-export function wordsOf(bytes: Uint8Array): string {
+export function commandLabel(bytes: Uint8Array): string {
   const unpacked = unpackCommand(bytes)
   const parsed = unpacked.ok ? parseCommand(unpacked.value, LEVELS.max) : unpacked
   return parsed.ok ? shortened(fullLabel(parsed.value)) : ''

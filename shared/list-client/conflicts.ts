@@ -2,14 +2,14 @@
  * Stores in the browser's registry the conflicts that the list cannot record (for example below level 5), until the user resolves them.
  * They have their own registry record, because a tab that returns to an old node rewrites that node's record.
  */
-import { conflictsOf, noteOf } from '../recovery/node-records.ts'
+import { conflictsOf, findRecord } from '../recovery/node-records.ts'
 import type { NodeId } from '../host/ports.ts'
 import type { NodeRecord, Registry } from '../supervisor/ports.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { Conflict, RecordedConflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
 import type { Index } from '../raft/types.ts'
-import { isOf } from '../replica/session-name.ts'
+import { isSessionOf } from '../replica/session-name.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { recordOf } from './conflict-plan.ts'
 
@@ -27,9 +27,9 @@ interface Compared {
  * Stores the conflicts found in the copy of `node`. Earlier ones are preserved: once the rest of a copy is merged, a new comparison no
  * longer finds them.
  */
-export async function noteConflicts(registry: Registry, room: string, node: NodeId, compared: Compared): Promise<void> {
+export async function storeConflicts(registry: Registry, room: string, node: NodeId, compared: Compared): Promise<void> {
   const { cluster, lastIndex, conflicts, isIn } = compared
-  const before = await noteOf(registry, room, conflictsOf(node))
+  const before = await findRecord(registry, room, conflictsOf(node))
   const isOld = before?.isIn === true && before.lastIndex === lastIndex && before.cluster === (cluster ?? undefined)
   if (isOld || (before === undefined && conflicts.length === 0)) return
   const clashes = unique([...storedIn(before), ...conflicts])
@@ -60,7 +60,7 @@ export async function forgetConflict(registry: Registry, room: string, conflict:
 export function lostTakes(conflicts: readonly Conflict[], { order }: List, person: string): readonly Conflict[] {
   const isFree = ({ use }: Conflict): boolean => use.every((take) => 'id' in take && order.find(take.id)?.item.holder === undefined)
   const isTaken = ({ use }: Conflict): boolean => use.every((take) => take.type === 'take' && take.taken)
-  const isTheirs = ({ id }: Conflict): boolean => isOf(person, sessionOf(id.replace('holder by ', ''))?.[0] ?? '')
+  const isTheirs = ({ id }: Conflict): boolean => isSessionOf(person, sessionOf(id.replace('holder by ', ''))?.[0] ?? '')
   return conflicts.filter((one) => one.what === 'holder' && isTheirs(one) && isTaken(one) && isFree(one))
 }
 

@@ -10,7 +10,7 @@ import { packCommand } from '../wire/commands.ts'
  * Creates a single-node cluster, durable in one record before its link is shown (K4). Only "New list" and import call this. `more` are
  * further commands of the session, after the first one, which names the list.
  */
-export function found(
+export function createListNode(
   disk: Disk,
   identity: NodeIdentity,
   name: string,

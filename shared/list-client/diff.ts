@@ -6,7 +6,7 @@ import { COMMANDS, sessionOf, type Command, type CommandId, type ItemId, type Co
 import type { Conflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
 import { changedBy, type Setters, type Slot } from '../list/order.ts'
-import type { Named } from '../list/union.ts'
+import type { IdentifiedCommand } from '../list/union.ts'
 import { LIMITS, TAKE_LEVEL } from '../limits.ts'
 
 export type { Conflict } from '../list/conflicts.ts'
@@ -16,7 +16,7 @@ export interface ListDiff {
    * To be applied together and in this order. All except additions have a guard (`Back`): they change only values that are still as
    * compared, and attribute them to the commands of the old state.
    */
-  readonly commands: readonly Named[]
+  readonly commands: readonly IdentifiedCommand[]
   /** Each id names the commands that set the old value. */
   readonly conflicts: readonly Conflict[]
   /** For each conflict, the commands of the old state that lost. */
@@ -27,7 +27,7 @@ export interface ListDiff {
  * The changes in `old` that `now` lacks. `shared` is the log time of the last entry known to be committed when the two diverged. It matters
  * only for expired sessions, and 0 is always safe.
  */
-export function unseen(old: State, now: State, shared: number): ListDiff {
+export function diffLists(old: State, now: State, shared: number): ListDiff {
   return new Comparison(old, now, Math.min(shared, old.time, now.time)).result()
 }
 
@@ -44,10 +44,10 @@ class Comparison {
   /** The content fields that an item has at the new state's level. */
   readonly #contents: readonly Content[]
   /** Restores come first, while the new state still has its tombstones. */
-  readonly #restored: Named[] = []
-  readonly #commands: Named[] = []
+  readonly #restored: IdentifiedCommand[] = []
+  readonly #commands: IdentifiedCommand[] = []
   /** Deletes come last. Each may evict the oldest tombstone, which another command may use as its anchor. */
-  readonly #deleted: Named[] = []
+  readonly #deleted: IdentifiedCommand[] = []
   /** How many more items fit into the list. */
   #freeSlots: number
   readonly #causes = new Map<Conflict, readonly CommandId[]>()
@@ -217,14 +217,15 @@ class Comparison {
     this.#added.add(id)
     const initialSetters = { text: id, done: id, place: id, presence: id, holder: id }
     for (const what of ['text', 'done', 'place', 'presence', 'holder'] as const)
-      if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL)) this.#set(what, old, { setBy: initialSetters })
+      if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL))
+        this.#set(what, old, { setBy: initialSetters })
   }
 
   /**
    * Deletes an item whose deleter had seen all its changes. Guards make the union fail, and the comparison repeat, if the item is edited,
    * ticked or taken first. `changes` are the union's commands for this item, which already have guards.
    */
-  #delete(old: Slot, now: Slot, changes: readonly Named[]): void {
+  #delete(old: Slot, now: Slot, changes: readonly IdentifiedCommand[]): void {
     for (const what of this.#contents) {
       const isGuarded = now.deleted || changes.some(({ command }) => COMMANDS[command.type].sets === what)
       if (!isGuarded) this.#guard(what, now, changedBy(old, 'presence'))
@@ -243,7 +244,7 @@ class Comparison {
     ;(isLast ? this.#deleted : this.#commands).push(this.#named(what, old, now))
   }
 
-  #named(what: keyof Setters, old: Slot, { setBy }: Pick<Slot, 'setBy'>): Named {
+  #named(what: keyof Setters, old: Slot, { setBy }: Pick<Slot, 'setBy'>): IdentifiedCommand {
     const back = { from: setBy[what], to: old.setBy[what] }
     return { id: changedBy(old, what), command: { ...this.#commandFor(what, old), back } }
   }

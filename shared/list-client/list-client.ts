@@ -7,7 +7,7 @@ import { personOf } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
 import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
-import { listKind, reachableLevel, type ListWatch } from './recovery-strategy.ts'
+import { listRecoveryStrategy, reachableLevel, type ListWatch } from './recovery-strategy.ts'
 import { ClusterClient, type ClusterClientEvents } from '../recovery/cluster-client.ts'
 import type { ListClientApi } from './queries.ts'
 import type { ListReplica } from './list-replica.ts'
@@ -29,7 +29,11 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   #canPublish = false
 
   private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents) {
-    super(options, listKind(options.replication, watch), { changed, moved: watch.moved, stored: (records) => this.#updateStored(records) })
+    super(options, listRecoveryStrategy(options.replication, watch), {
+      changed,
+      handleClusterSwitch: watch.handleClusterSwitch,
+      stored: (records) => this.#updateStored(records),
+    })
     this.#options = options
     this.#changed = changed
   }

@@ -18,7 +18,7 @@ import { conditionsHold, withoutConditions } from '../list/conditions.ts'
 import type { Item, List } from '../list/list.ts'
 import { ListMachine } from '../list/state-machine.ts'
 import { parseCommand } from '../list/parse.ts'
-import { traceOf } from '../list/was-applied.ts'
+import { inferResult } from '../list/was-applied.ts'
 import { parseUnion, UNFINISHED_MAX, type UnionPart } from '../list/union.ts'
 import type { Command as Proposal, Entry, Index } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
@@ -39,7 +39,7 @@ export interface AppliedCommand {
 }
 
 /** An applied union, which merged changes from another copy of the list. */
-export interface United {
+export interface AppliedUnion {
   readonly session: string
   readonly index: Index
   /** The command ids that the changes had in the other copy. */
@@ -49,7 +49,7 @@ export interface United {
 export class ListReplica extends HostedReplica<CommandResult> {
   override readonly onDemand: OnDemand
   readonly #applied: ((applied: AppliedCommand) => void) | undefined
-  readonly #united: ((united: United) => void) | undefined
+  readonly #united: ((united: AppliedUnion) => void) | undefined
   /** Unions whose last part has not arrived, by session. */
   readonly #parts = new Map<string, readonly CommandId[]>()
   readonly #unpack: typeof unpackCommand
@@ -57,7 +57,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
   readonly #edits = new RecentEdits()
 
   /** `applied` is called after every command from any session. */
-  constructor(settings: ReplicaSettings, applied?: (applied: AppliedCommand) => void, united?: (united: United) => void) {
+  constructor(settings: ReplicaSettings, applied?: (applied: AppliedCommand) => void, united?: (united: AppliedUnion) => void) {
     const unpack = memoize(unpackCommand)
     const machine = new ListMachine(unpack)
     super(machine, settings)
@@ -86,7 +86,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   override decide({ session, seq, bytes }: PendingCommand): CommandResult {
     const command = this.readOwn(bytes)
-    return command === null ? { ok: false, reason: 'malformed' } : traceOf(this.agreed, command, commandId(session, seq))
+    return command === null ? { ok: false, reason: 'malformed' } : inferResult(this.agreed, command, commandId(session, seq))
   }
 
   override isValid(bytes: Uint8Array): boolean {

@@ -13,7 +13,7 @@ interface DecodedPending {
 }
 
 /** In the order of submission. Commands of a newer build that this one cannot read are left out. */
-export function underWay(client: Pick<ListClientApi, 'replica' | 'proposals'>): readonly DecodedPending[] {
+export function pendingCommands(client: Pick<ListClientApi, 'replica' | 'proposals'>): readonly DecodedPending[] {
   return client.proposals.pending().flatMap((pending) => {
     const command = client.replica.readOwn(pending.bytes)
     const { session, seq } = pending

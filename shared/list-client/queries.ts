@@ -1,7 +1,7 @@
 /** The page's queries on an open list. They return plain data, so the page need not know about nodes and peer links. */
-import type { TheirCaret } from '../host/carets.ts'
+import type { RemoteCaret } from '../host/carets.ts'
 import type { Lent } from '../host/state-transfer.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
 import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'
@@ -50,7 +50,7 @@ export interface ConnectedTabs {
 }
 
 /** This tab and the connected ones. */
-export function companyOf({ host }: Hosting): ConnectedTabs {
+export function connectedTabsOf({ host }: Hosting): ConnectedTabs {
   const { options, hosted, routes, reports, cluster } = host
   const own = {
     device: options.device ?? null,
@@ -82,7 +82,7 @@ export interface ListMember {
 
 /** Empty if this tab has no copy. */
 export function membersIn({ host }: Hosting): readonly ListMember[] {
-  const { main, options, borrowing } = host
+  const { main, options, stateFetcher: borrowing } = host
   if (main === null) return []
   const reportedPerson = (member: NodeId): Person | null => borrowing.voters.find(({ node }) => node === member)?.person ?? null
   return membersOf(configurationOf(main)).map(({ node, machine }) => ({
@@ -140,7 +140,7 @@ export function ownCopy({ host }: Hosting): CopyProgress | null {
   if (main === null) return null
   const others = [...routes.peers.flatMap(({ tab }) => reports.of(tab)), ...hosted.filter(({ id }) => id !== main.id)]
   return {
-    isLed: isLed(main),
+    isLed: hasKnownLeader(main),
     isMember: isMember(configurationOf(main), main.id),
     committedElsewhere: Math.max(0, ...others.map(({ commitIndex }) => commitIndex)),
   }
@@ -153,12 +153,12 @@ export function isMain({ host }: Hosting, node: NodeId): boolean {
 
 /** True if this tab has a copy and knows no leader now. */
 export function isElecting({ host }: Hosting): boolean {
-  return host.main !== null && !isLed(host.main)
+  return host.main !== null && !hasKnownLeader(host.main)
 }
 
 /** True if the cluster is idle because the list is not in use. */
 export function isResting({ host }: Hosting): boolean {
-  return host.resting.isResting
+  return host.resting.isIdle
 }
 
 /** True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target cluster. */
@@ -176,7 +176,7 @@ export function canOthersAgree({ host }: Hosting): boolean {
 }
 
 /** Announces this user's new name to the peers. */
-export function callMe({ host }: Hosting, me: Person): void {
+export function announcePerson({ host }: Hosting, me: Person): void {
   host.setPerson(me)
 }
 
@@ -186,13 +186,13 @@ export function moveCaret({ host }: Hosting, caret: Caret | null): void {
 }
 
 /** The carets in other tabs. Those in the same item are in order of arrival. */
-export function theirCarets({ host }: Hosting): readonly TheirCaret[] {
+export function theirCarets({ host }: Hosting): readonly RemoteCaret[] {
   return host.carets.all
 }
 
 /** The state lent by a tab of protocol 6 or older, and the voters that it knew. Remove together with protocol 6. */
 export function lentTo({ host }: Hosting): { readonly lent: Lent | null; readonly voters: readonly Voter[] } {
-  return host.borrowing
+  return host.stateFetcher
 }
 
 /** The time of the newest agreed change, by its author's clock, in ms since 1970. Null if unknown. */

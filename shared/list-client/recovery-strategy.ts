@@ -8,24 +8,24 @@ import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
-import type { Watch } from '../supervisor/options.ts'
+import type { SupervisorEvents } from '../supervisor/options.ts'
 import type { CommandResult } from '../list/commands.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { UnionPart } from '../list/union.ts'
 import { packCommand } from '../wire/commands.ts'
-import { wordsOf } from './command-labels.ts'
-import { noteConflicts } from './conflicts.ts'
-import { ListReplica, SKIP, type AppliedCommand, type United } from './list-replica.ts'
+import { commandLabel } from './command-labels.ts'
+import { storeConflicts } from './conflicts.ts'
+import { ListReplica, SKIP, type AppliedCommand, type AppliedUnion } from './list-replica.ts'
 import { unionOf } from './union-plan.ts'
-import { unseen } from './diff.ts'
+import { diffLists } from './diff.ts'
 
 export type ListSupervisor = NodeSupervisor<CommandResult, ListReplica>
 
 /** Events for the page, besides the general notice that something changed. */
-export interface ListWatch extends Watch<CommandResult> {
+export interface ListWatch extends SupervisorEvents<CommandResult> {
   /** Every command in the log, in order. */
   readonly applied?: (applied: AppliedCommand) => void
-  readonly united?: ((united: United) => void) | undefined
+  readonly handleUnion?: ((united: AppliedUnion) => void) | undefined
 }
 
 /**
@@ -35,17 +35,17 @@ export interface ListWatch extends Watch<CommandResult> {
  */
 const MEMBERS_FIRST_MS: Millis = 10_000
 
-export function listKind(replication: ReplicaSettings, watch: ListWatch): RecoveryStrategy<CommandResult, ListReplica> {
+export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWatch): RecoveryStrategy<CommandResult, ListReplica> {
   return {
     empty: () => new ListReplica(replication),
     content(news) {
       const applied = (command: AppliedCommand): unknown => news.isNew(command) && watch.applied?.(command)
-      const united = (copies: United): unknown => news.isBehind || watch.united?.(copies)
+      const united = (copies: AppliedUnion): unknown => news.isBehind || watch.handleUnion?.(copies)
       const replica = new ListReplica(replication, applied, united)
-      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, wordsOf }
+      return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, labelOf: commandLabel }
     },
     advanceTimeCommand: emptyUnion,
-    hasAll: (now, { replica }) => unseen(replica, now, 0).commands.length === 0,
+    hasAll: (now, { replica }) => diffLists(replica, now, 0).commands.length === 0,
     missingCommands: unionSessions,
   }
 }
@@ -84,7 +84,7 @@ async function unionSessions({
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)
   // Store the conflicts before any of the copy is merged. Afterwards a comparison could no longer find them.
-  await noteConflicts(registry, room, node, { cluster: host.cluster, lastIndex: old.lastApplied, conflicts, isIn: commands.length === 0 })
+  await storeConflicts(registry, room, node, { cluster: host.cluster, lastIndex: old.lastApplied, conflicts, isIn: commands.length === 0 })
   if (commands.length === 0) return []
   const numbered = commands.map((command, at) => ({ seq: at + 1, command }))
   return [{ session: await newSession(), settled: 0, last: commands.length, commands: numbered }]

@@ -8,15 +8,15 @@ import { overlay } from '../list/optimistic.ts'
 import type { OptimisticList, Pending } from '../list/optimistic.ts'
 import { compareLogs, isAllHere } from '../supervisor/adoption.ts'
 import { nodeLock } from '../supervisor/held-locks.ts'
-import { latest, nodesThatAre } from '../supervisor/node-state.ts'
+import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
-import { birthOf, isOf } from '../replica/session-name.ts'
+import { sessionCreatedAt, isSessionOf } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
-import { copyLeft, replicaLeft } from '../recovery/previous-cluster.ts'
-import { afterLog, agreedLog, configurationIn, lastOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
-import { listKind } from './recovery-strategy.ts'
+import { previousJournal, previousReplica } from '../recovery/previous-cluster.ts'
+import { replayLog, agreedLog, configurationIn, lastOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
+import { listRecoveryStrategy } from './recovery-strategy.ts'
 import type { ListReplica } from './list-replica.ts'
 
 type StoredListOptions = Pick<SupervisorOptions, 'registry' | 'disk' | 'outbox' | 'locks' | 'clock' | 'replication'>
@@ -36,12 +36,12 @@ const SETTLED_MS = TIMES.commitHintPause + 200
 
 /** Null if this browser has no copy, or none that this build can read. */
 export async function storedList(stored: StoredListOptions, room: string): Promise<OptimisticList | null> {
-  const strategy = listKind(stored.replication, {})
+  const strategy = listRecoveryStrategy(stored.replication, {})
   const copy = await settledCopy(stored, room)
-  const agreed = copy === null ? null : afterLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
+  const agreed = copy === null ? null : replayLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
   if (copy === null || agreed === null) return null
   const { cluster } = copy.log
-  const shown = (await replicaLeft({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
+  const shown = (await previousReplica({ ...stored, room }, strategy, cluster, READABLE, { replica: agreed, isEmpty: false })) ?? agreed
   const { id } = await stored.registry.person()
   const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
   const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
@@ -66,16 +66,16 @@ async function settledCopy(stored: StoredListOptions, room: string): Promise<Sto
 async function newestCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
   const { registry, disk } = stored
   const records = await registry.nodes(room)
-  const { cluster } = latest(records)
+  const { cluster } = latestCluster(records)
   const read = async (some: readonly NodeRecord[]): Promise<readonly Replayed[]> => {
     const journals = await Promise.all(some.map(({ node }) => readJournal(disk, node)))
     return journals.flatMap((journal) => (journal.ok && lastOf(journal.value).lastIndex > 0 ? [journal.value] : []))
   }
-  const here = await read(nodesThatAre(['usable'], records, cluster))
+  const here = await read(nodesInState(['usable'], records, cluster))
   if (here.length > 0) return copyIn(here)
-  const left = await copyLeft({ registry, disk, room }, cluster ?? null, READABLE, true)
+  const left = await previousJournal({ registry, disk, room }, cluster ?? null, READABLE, true)
   // The journals of retired nodes are retained for this fallback.
-  return copyIn(left === null ? await read(nodesThatAre(['retired', 'copied'], records)) : [left])
+  return copyIn(left === null ? await read(nodesInState(['retired', 'copied'], records)) : [left])
 }
 
 function copyIn(logs: readonly Replayed[]): StoredCopy | null {
@@ -92,14 +92,14 @@ function entriesAfter({ log, commitIndex }: StoredCopy): readonly Entry[] {
 
 /** An uncommitted entry's command, if it is this person's. Other people's commands are shown only once agreed. */
 function commandIn({ body }: Entry, person: string, replica: ListReplica): readonly Pending[] {
-  if (body.type !== 'command' || !isOf(person, body.command.header.session)) return []
+  if (body.type !== 'command' || !isSessionOf(person, body.command.header.session)) return []
   const { header, bytes } = body.command
   return unlessApplied(replica, header.session, header.seq, bytes)
 }
 
 /** The edits of this browser's tabs, open or closed, that are not known to be agreed. */
 async function pendingIn({ outbox }: StoredListOptions, room: string, replica: ListReplica): Promise<readonly Pending[]> {
-  const sessions = (await outbox.sessions(room)).toSorted((a, b) => birthOf(a.session) - birthOf(b.session))
+  const sessions = (await outbox.sessions(room)).toSorted((a, b) => sessionCreatedAt(a.session) - sessionCreatedAt(b.session))
   return sessions.flatMap(({ session, commands }) => commands.flatMap(({ seq, command }) => unlessApplied(replica, session, seq, command)))
 }
 

@@ -3,13 +3,13 @@ import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
-import type { Named, UnionPart } from '../list/union.ts'
-import { isOf } from '../replica/session-name.ts'
+import type { IdentifiedCommand, UnionPart } from '../list/union.ts'
+import { isSessionOf } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts, recordOf } from './conflict-plan.ts'
 import { lostTakes } from './conflicts.ts'
-import { unseen, type State } from './diff.ts'
+import { diffLists, type State } from './diff.ts'
 
 interface CopiedState extends State {
   readonly table: SessionTable
@@ -47,7 +47,7 @@ export function unionOf(
   person?: string,
   level = now.level,
 ): UnionPlan {
-  const { commands: untimed, conflicts, causes } = unseen(old, now, shared)
+  const { commands: untimed, conflicts, causes } = diffLists(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
 
@@ -64,7 +64,7 @@ export function unionOf(
 
   const { sessions, forgottenAt } = old.table
   const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
-  const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isOf(person, session))
+  const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isSessionOf(person, session))
   const rows = newerSessions.map((row) => (isLeft(row) ? withRefusals(row, conflicting, now) : row)).flatMap(slices)
   const contents = [...rows, ...commands, ...changes.open, ...changes.closed]
   // Log time must catch up with the old copy's, because sessions created at that time may still have commands in flight.
@@ -76,7 +76,7 @@ export function unionOf(
 }
 
 /** A session, a command, a conflict to record, or the id of a conflict to close. */
-type Content = SessionRow | Named | RecordedConflict | string
+type Content = SessionRow | IdentifiedCommand | RecordedConflict | string
 
 /** The parts of a union, at least one. */
 export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
@@ -88,11 +88,11 @@ export function packUnion(contents: readonly Content[], time: number, forgottenA
 }
 
 /** Precedes an edit with the old copy's earlier edits of the item, so that the item's history gets their texts too. */
-function withEarlierTexts({ id, command }: Named, { agreed }: CopiedState, now: CopiedState): readonly Named[] {
+function withEarlierTexts({ id, command }: IdentifiedCommand, { agreed }: CopiedState, now: CopiedState): readonly IdentifiedCommand[] {
   const edits = command.type === 'edit' ? (agreed.past?.of(command.id) ?? []).filter(({ was }) => was !== null) : []
   if (command.type !== 'edit' || command.back === undefined || edits.at(-1)?.by !== id) return [{ id, command }]
   const { id: item, revision, back } = command
-  const earlier: Named[] = []
+  const earlier: IdentifiedCommand[] = []
   let { from } = back
   for (const [at, { by }] of edits.slice(0, -1).entries()) {
     const [session, seq] = sessionOf(by)!
@@ -104,7 +104,7 @@ function withEarlierTexts({ id, command }: Named, { agreed }: CopiedState, now: 
 }
 
 /** Adds the command's timestamp, if the old copy's history has it. */
-function withTime({ id, command }: Named, { agreed }: CopiedState): Named {
+function withTime({ id, command }: IdentifiedCommand, { agreed }: CopiedState): IdentifiedCommand {
   const at = agreed.past?.timeOf(id, 'id' in command ? command.id : id) ?? null
   return at === null ? { id, command } : { id, command: { ...command, at } }
 }

@@ -22,7 +22,7 @@ export interface HistoryEvent {
 }
 
 /** What can change about an item, apart from its place. */
-export interface SeenItem {
+export interface ItemState {
   readonly item: Item
   readonly deleted: boolean
 }
@@ -83,7 +83,7 @@ export class ListHistory {
   }
 
   /** Records the event, if any, by which command `by` turned `before` into `now`. */
-  change(before: SeenItem, now: SeenItem, by: CommandId, at: Minutes | null): void {
+  change(before: ItemState, now: ItemState, by: CommandId, at: Minutes | null): void {
     const did = eventBetween(before, now)
     if (did === null) return
     const event: HistoryEvent = { item: now.item.id, did, by, at, was: did === 'edited' ? before.item.text : null }
@@ -135,7 +135,7 @@ export class ListHistory {
   }
 
   /** `items` are all of the list's item ids in order, including deleted ones. Null if the history is empty. */
-  snapshot(items: readonly ItemId[]): PastSnapshot | null {
+  snapshot(items: readonly ItemId[]): HistorySnapshot | null {
     if (this.#added.size === 0 && this.#events.size === 0 && this.#incomplete.size === 0) return null
     const places = new Map(items.map((id, at) => [id, at]))
     const sessions = new Map<string, number>()
@@ -183,7 +183,7 @@ export class ListHistory {
 const kindOf = ({ was }: HistoryEvent): EventKind => (was === null ? 'other' : 'text')
 const costOf = ({ was }: HistoryEvent): number => (was === null ? 1 : was.length + TEXT_COST)
 
-function eventBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | null {
+function eventBetween(before: ItemState, now: ItemState): HistoryEvent['did'] | null {
   if (before.deleted !== now.deleted) return now.deleted ? 'deleted' : 'restored'
   if (before.item.text !== now.item.text) return 'edited'
   if (before.item.done !== now.item.done) return now.item.done ? 'finished' : 'reopened'
@@ -191,7 +191,7 @@ function eventBetween(before: SeenItem, now: SeenItem): HistoryEvent['did'] | nu
   return null
 }
 
-export interface PastSnapshot {
+export interface HistorySnapshot {
   /** When each item was added, in the order of the list, as the difference from the one before. Null if unknown. */
   readonly added: readonly (Minutes | null)[]
   /** The session names to which the event records refer by index. */

@@ -5,7 +5,7 @@ import { COMMANDS, END } from './commands.ts'
 import type { Anchor, Command, CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { conditionsHold } from './conditions.ts'
 import { hasChanged, isUntouched, mark } from './last-writer.ts'
-import type { Given } from './last-writer.ts'
+import type { ApplyContext } from './last-writer.ts'
 import { edited } from './text-merge.ts'
 import { Order } from './order.ts'
 import type { Item, Setters, Slot, WentBack } from './order.ts'
@@ -19,7 +19,7 @@ export interface ListView {
 }
 
 /** An item as a snapshot describes it. */
-export interface Remembered {
+export interface SnapshotItem {
   readonly item: Item
   readonly setBy: Setters
   readonly wentBackBy?: WentBack | undefined
@@ -43,7 +43,7 @@ export class List {
     readonly name: string
     readonly namedBy: CommandId | null
     readonly nameWentBackBy?: CommandId | null
-    readonly items: readonly Remembered[]
+    readonly items: readonly SnapshotItem[]
     readonly tombstones: readonly ItemId[]
     readonly past: ListHistory
   }): List {
@@ -103,7 +103,7 @@ export class List {
     return result
   }
 
-  #execute(command: Command, context: Given): CommandResult {
+  #execute(command: Command, context: ApplyContext): CommandResult {
     switch (command.type) {
       case 'add':
         return this.#add(command, context.id)
@@ -156,7 +156,7 @@ export class List {
     return accepted(item)
   }
 
-  #rename({ name, back }: Command & { type: 'rename' }, { id, level }: Given): CommandResult {
+  #rename({ name, back }: Command & { type: 'rename' }, { id, level }: ApplyContext): CommandResult {
     if (name.length > LIMITS.listName) return refused('too-long')
     if (back !== undefined && back.from !== this.#namedBy) return refused('changed')
     if (name !== this.#name || back !== undefined) {
@@ -168,7 +168,7 @@ export class List {
     return { ok: true, id: null, revision: null, overwrote: false }
   }
 
-  #setPresence(command: Command & { type: 'delete' | 'restore' }, context: Given): CommandResult {
+  #setPresence(command: Command & { type: 'delete' | 'restore' }, context: ApplyContext): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (hasChanged(slot, command)) return refused('changed')
@@ -181,7 +181,7 @@ export class List {
     return accepted(slot.item)
   }
 
-  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' }, context: Given): CommandResult {
+  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' }, context: ApplyContext): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (slot.deleted) return refused('deleted')
@@ -199,7 +199,7 @@ export class List {
     }
   }
 
-  #edit(slot: Slot, command: Command & { type: 'edit' }, context: Given): CommandResult {
+  #edit(slot: Slot, command: Command & { type: 'edit' }, context: ApplyContext): CommandResult {
     const { was, back } = command
     if (command.text.length > LIMITS.itemText) return refused('too-long')
     const { item } = slot
@@ -213,7 +213,7 @@ export class List {
     return accepted(slot.item, changes && back === undefined && isConflict)
   }
 
-  #check(slot: Slot, command: Command & { type: 'check' }, context: Given): CommandResult {
+  #check(slot: Slot, command: Command & { type: 'check' }, context: ApplyContext): CommandResult {
     const { done } = command
     if (hasChanged(slot, command)) return refused('changed')
     const changes = done !== slot.item.done
@@ -222,7 +222,7 @@ export class List {
     return accepted(slot.item)
   }
 
-  #move(slot: Slot, command: Command & { type: 'move' }, context: Given): CommandResult {
+  #move(slot: Slot, command: Command & { type: 'move' }, context: ApplyContext): CommandResult {
     const anchor = this.#anchor(command.after)
     if (anchor === 'gone') return refused('gone')
     if (hasChanged(slot, command)) return refused('changed')
@@ -235,7 +235,7 @@ export class List {
     return accepted(slot.item)
   }
 
-  #take(slot: Slot, command: Command & { type: 'take' }, context: Given): CommandResult {
+  #take(slot: Slot, command: Command & { type: 'take' }, context: ApplyContext): CommandResult {
     const { taken, from, back } = command
     const { holder: had = null, ...item } = slot.item
     const isSeen = had === from

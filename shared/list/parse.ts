@@ -23,7 +23,9 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   const later = laterFields(type)
   const fields = ([...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (later[field] ?? 0) <= level)
   const unknownField =
-    unknownFieldIn(value, ['type', ...fields]) ?? unknownFieldIn(own(value, 'back'), ['from', 'to']) ?? unknownFieldInConditions(own(value, 'if'))
+    unknownFieldIn(value, ['type', ...fields]) ??
+    unknownFieldIn(own(value, 'back'), ['from', 'to']) ??
+    unknownFieldInConditions(own(value, 'if'))
   if (unknownField !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${unknownField.slice(0, ID_MAX)}` } }
   const wrong = fields.find((field) => !CHECKS[field](own(value, field)))
   if (wrong !== undefined) return malformed(wrong)

@@ -3,10 +3,10 @@ import { LIMITS } from '../limits.ts'
 import { REFUSALS } from './commands.ts'
 import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { List } from './list.ts'
-import type { Remembered } from './list.ts'
+import type { SnapshotItem } from './list.ts'
 import type { Setters, WentBack } from './order.ts'
 import { ListHistory } from './history.ts'
-import type { PastSnapshot } from './history.ts'
+import type { HistorySnapshot } from './history.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */
@@ -28,7 +28,7 @@ export interface ListSnapshot {
   /** The items that were ever taken, even if they were given back. Omitted if empty, and therefore always below level 4. */
   readonly holders?: readonly HolderRecord[]
   /** The items' history. Omitted if empty, and therefore always below level 4. */
-  readonly past?: PastSnapshot
+  readonly past?: HistorySnapshot
 }
 
 type BackRecord = readonly [item: number, what: number, by: CommandId]
@@ -103,7 +103,7 @@ export function readResult(value: unknown): CommandResult | null {
   return isId(id) && isCount(revision) ? { ok, id, revision, overwrote } : null
 }
 
-function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): Remembered {
+function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): SnapshotItem {
   const [id, text, revision, done, textBy, doneBy, placeBy, presenceBy] = record
   const setBy = { text: textBy ?? id, done: doneBy ?? id, place: placeBy ?? id, presence: presenceBy ?? id, holder: holder ?? id }
   const item = { id, text, revision, done }

@@ -7,7 +7,7 @@ import { Conflicts, parseResolve } from './conflicts.ts'
 import { List } from './list.ts'
 import { parseCommand } from './parse.ts'
 import { readResult, restore, snapshot } from './snapshot.ts'
-import { parseUnion, Unfinished, unite } from './union.ts'
+import { parseUnion, UnfinishedUnions, applyUnion } from './union.ts'
 import type { UnionPart } from './union.ts'
 
 /** Turns bytes into plain values. Never throws. Must give the same result in every build of a level. */
@@ -19,7 +19,7 @@ const CHANGED: CommandResult = { ok: false, reason: 'changed' }
 export class ListMachine implements StateMachine<CommandResult> {
   readonly #unpack: Unpack
   #list = new List()
-  #unfinished = new Unfinished()
+  #unfinished = new UnfinishedUnions()
   #conflicts = new Conflicts()
 
   constructor(unpack: Unpack) {
@@ -69,7 +69,7 @@ export class ListMachine implements StateMachine<CommandResult> {
     const list = restore(value)
     if (list === null) return false
     const stored = value as { readonly unfinished?: unknown; readonly conflicts?: unknown }
-    const unfinished = Unfinished.restore(stored.unfinished ?? [])
+    const unfinished = UnfinishedUnions.restore(stored.unfinished ?? [])
     const conflicts = stored.conflicts === undefined ? new Conflicts() : Conflicts.restore(stored.conflicts, LEVELS.max)
     if (unfinished === null || conflicts === null) return false
     this.#conflicts = conflicts
@@ -89,7 +89,7 @@ export class ListMachine implements StateMachine<CommandResult> {
       const isNew = (id: string): boolean => !hasSeen(...sessionOf(id)!)
       const unseen = parts.flatMap(({ commands }) => commands.filter(([id]) => isNew(id)))
       const conflicts = this.#conflicts.merged(parts.flatMap((one) => one.conflicts ?? []))
-      if (conflicts === null || !unite(this.#list, level, unseen)) return false
+      if (conflicts === null || !applyUnion(this.#list, level, unseen)) return false
       this.#conflicts = conflicts
       return true
     }

@@ -12,7 +12,7 @@ const PARTS_MAX = 10_000
 export const UNFINISHED_MAX = 8
 
 /** A command with the id that it had in the other state. */
-export interface Named {
+export interface IdentifiedCommand {
   readonly id: CommandId
   readonly command: Command
 }
@@ -53,7 +53,7 @@ function parseNamed(value: unknown, level: number): readonly [CommandId, Command
 }
 
 /** Parts of unions whose last part has not arrived, by session. */
-export class Unfinished {
+export class UnfinishedUnions {
   #parts = new Map<string, readonly UnionPart[]>()
 
   /** Returns all parts once the last one has arrived. */
@@ -76,8 +76,8 @@ export class Unfinished {
     return [...this.#parts]
   }
 
-  static restore(value: unknown): Unfinished | null {
-    const unfinished = new Unfinished()
+  static restore(value: unknown): UnfinishedUnions | null {
+    const unfinished = new UnfinishedUnions()
     if (!Array.isArray(value) || value.length > UNFINISHED_MAX) return null
     for (const one of value) {
       const [session, parts] = Array.isArray(one) ? (one as readonly unknown[]) : []
@@ -94,7 +94,7 @@ export class Unfinished {
  * Applies all commands or none. Returns false if a compared value has changed since, in which case the states must be compared again.
  * Deletions of items that are already gone are skipped.
  */
-export function unite(list: List, level: number, commands: readonly (readonly [CommandId, Command])[]): boolean {
+export function applyUnion(list: List, level: number, commands: readonly (readonly [CommandId, Command])[]): boolean {
   const dryRun = list.clone()
   const fits = (result: CommandResult, { type }: Command): boolean => result.ok || (type === 'delete' && result.reason === 'gone')
   if (!commands.every(([id, command]) => fits(dryRun.apply(level, command, { id }), command))) return false

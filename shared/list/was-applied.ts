@@ -4,7 +4,7 @@ import type { Command, CommandId, CommandResult } from './commands.ts'
 import type { List } from './list.ts'
 
 /** The command's result if the list shows that it was applied. Otherwise `unknown`: it may have been applied and then overwritten. */
-export function traceOf(list: List, command: Command, id: CommandId): CommandResult {
+export function inferResult(list: List, command: Command, id: CommandId): CommandResult {
   if (command.type === 'skip') return { ok: false, reason: 'skipped' }
   if (command.type === 'rename') {
     return list.namedBy === id ? { ok: true, id: null, revision: null, overwrote: false } : UNKNOWN

@@ -3,7 +3,7 @@ import type { Millis } from '../host/ports.ts'
 
 export const RETRY = { first: 250, max: 10_000, least: 50, stable: 60_000 } as const
 /** A connection attempt fails if HELLOs were not exchanged within this time. */
-export const CONNECT_WITHIN: Millis = 10_000
+export const CONNECT_TIMEOUT: Millis = 10_000
 
 /** `random` is in [0, 1). The jitter keeps two disconnected tabs from retrying in lockstep. */
 export function retryDelay(failures: number, random: number): Millis {
@@ -12,6 +12,6 @@ export function retryDelay(failures: number, random: number): Millis {
 }
 
 /** The failure count to carry over after a link that was up for `lasted`. A stable link resets it. */
-export function failuresKept(failures: number, lasted: Millis): number {
+export function remainingFailures(failures: number, lasted: Millis): number {
   return lasted >= RETRY.stable ? 0 : failures
 }

@@ -3,11 +3,11 @@
  * the lower id makes the offer, which avoids glare. Every attempt has an epoch, and signals from other epochs are dropped.
  */
 import type { Millis, TabId } from '../host/ports.ts'
-import { PeerLink, type LastFrame, type LineEvent } from './link.ts'
-import type { PairEvent, PairOwner, PairState } from './options.ts'
-import { CONNECT_WITHIN, failuresKept, retryDelay } from './backoff.ts'
+import { PeerLink, type LastFrame, type PeerLinkEvent } from './link.ts'
+import type { MeshPeerEvent, MeshPeerOwner, MeshPeerState } from './options.ts'
+import { CONNECT_TIMEOUT, remainingFailures, retryDelay } from './backoff.ts'
 import { decodeSignal, encodeSignal, CANDIDATES_MAX, type Candidate, type Signal } from './signals.ts'
-import { directSilence } from './link-timeouts.ts'
+import { directTimeout } from './link-timeouts.ts'
 import type { ChannelSignal } from './types.ts'
 
 /**
@@ -18,7 +18,7 @@ const SILENT_LINK_TIMEOUT: Millis = 30_000
 
 export class DirectConnection {
   readonly tab: TabId
-  readonly #owner: PairOwner
+  readonly #owner: MeshPeerOwner
   readonly #isInitiator: boolean
   /** True while the signaling server lists the peer in the room. */
   #isPresent = false
@@ -33,13 +33,13 @@ export class DirectConnection {
   readonly #offerRequests = new OfferRequests()
   #retryRequestedAt = -Infinity
 
-  constructor(tab: TabId, owner: PairOwner) {
+  constructor(tab: TabId, owner: MeshPeerOwner) {
     this.tab = tab
     this.#owner = owner
     this.#isInitiator = owner.tab < tab
   }
 
-  get state(): PairState {
+  get state(): MeshPeerState {
     if (this.#live !== null) return this.#live.isUp ? 'up' : 'silent'
     return this.#attempt === null ? 'waiting' : 'connecting'
   }
@@ -54,7 +54,7 @@ export class DirectConnection {
   }
 
   get dueAt(): Millis {
-    const { candidates, deadline = Infinity, line: link } = this.#attempt ?? {}
+    const { candidates, deadline = Infinity, link } = this.#attempt ?? {}
     const retryAt = this.#shouldConnect() ? Math.max(this.#retryAt, this.#silentUntil()) : Infinity
     const askAt = this.#shouldRequestOffer() ? this.#offerRequests.dueAt : Infinity
     return Math.min(this.#live?.dueAt ?? Infinity, link?.dueAt ?? Infinity, deadline, candidates?.dueAt ?? Infinity, retryAt, askAt)
@@ -70,11 +70,11 @@ export class DirectConnection {
   }
 
   /** The active link, or null unless it is up. */
-  get line(): PeerLink | null {
+  get link(): PeerLink | null {
     return this.#live?.isUp === true ? this.#live : null
   }
 
-  present(isPresent: boolean): void {
+  setPresent(isPresent: boolean): void {
     if (isPresent && !this.#isPresent) {
       this.#presentAt = this.#owner.now()
       this.#retryAt = Math.min(this.#retryAt, this.#presentAt)
@@ -82,10 +82,10 @@ export class DirectConnection {
     this.#isPresent = isPresent
   }
 
-  pass(now: Millis, isLate: boolean): void {
-    this.#live?.pass(now, isLate)
-    this.#attempt?.line.pass(now, isLate)
-    this.#attempt?.candidates.pass(now)
+  tick(now: Millis, isLate: boolean): void {
+    this.#live?.tick(now, isLate)
+    this.#attempt?.link.tick(now, isLate)
+    this.#attempt?.candidates.tick(now)
     if (this.#attempt !== null && now >= this.#attempt.deadline) this.#fail('late')
     if (this.#shouldConnect() && now >= Math.max(this.#retryAt, this.#silentUntil())) this.#open(this.#owner.nextEpoch(), true)
     if (this.#shouldRequestOffer() && now >= this.#offerRequests.dueAt) this.#requestOffer(now)
@@ -99,7 +99,7 @@ export class DirectConnection {
     if (this.#attempt !== null || this.#live?.isUp === true || !this.#isPresent) return
     this.#retryAt = now
     this.#failures = 0
-    if (!this.#isInitiator && this.#owner.crowd.wants(this.tab) && this.#owner.canStart()) this.#requestOffer(now)
+    if (!this.#isInitiator && this.#owner.topology.wants(this.tab) && this.#owner.canStart()) this.#requestOffer(now)
   }
 
   receive(bytes: Uint8Array): void {
@@ -120,26 +120,31 @@ export class DirectConnection {
   /** Sends a final frame on every open channel, even a silent one, and closes them. */
   end(frame: LastFrame): void {
     this.#live?.end(frame)
-    this.#attempt?.line.end(frame)
+    this.#attempt?.link.end(frame)
     this.#live = this.#attempt = null
     this.#isPresent = false
   }
 
   destroy(): void {
     this.#live?.destroy()
-    this.#attempt?.line.destroy()
+    this.#attempt?.link.destroy()
     this.#live = this.#attempt = null
     this.#isPresent = false
   }
 
   #shouldConnect(): boolean {
-    return this.#isInitiator && this.#isMissing() && (this.#offerRequests.isAsked || this.#owner.crowd.wants(this.tab)) && this.#owner.canStart()
+    return (
+      this.#isInitiator &&
+      this.#isMissing() &&
+      (this.#offerRequests.isAsked || this.#owner.topology.wants(this.tab)) &&
+      this.#owner.canStart()
+    )
   }
 
   /** Whether to request an offer. In a large room, the initiator may not need this link and would never start it (N15). */
   #shouldRequestOffer(): boolean {
-    const { crowd: topology } = this.#owner
-    return !this.#isInitiator && this.#isMissing() && topology.isLoose(this.tab) && topology.wants(this.tab) && this.#owner.canStart()
+    const { topology } = this.#owner
+    return !this.#isInitiator && this.#isMissing() && topology.isSparse(this.tab) && topology.wants(this.tab) && this.#owner.canStart()
   }
 
   #isMissing(): boolean {
@@ -171,11 +176,11 @@ export class DirectConnection {
         isCut: () => this.#owner.isCut(this.tab),
         isProven: this.#owner.isProven(this.tab),
         admits: (hello) => this.#owner.admits(hello),
-        silence: () => directSilence(this.tab, this.#owner),
+        silence: () => directTimeout(this.tab, this.#owner),
         reschedule: () => this.#owner.reschedule(),
         count: (what) => this.#owner.count(what),
-        moved: (bytes) => this.#owner.moved(bytes),
-        tell: (event) => this.#handleLinkEvent(link, event),
+        countBytes: (bytes) => this.#owner.countBytes(bytes),
+        emit: (event) => this.#handleLinkEvent(link, event),
       },
       (events) =>
         this.#owner.openChannel(
@@ -183,9 +188,9 @@ export class DirectConnection {
           { ...events, signal: (signal) => attempt !== null && this.#signal(attempt, signal) },
         ),
     )
-    const deadline = this.#owner.now() + CONNECT_WITHIN + this.#owner.crowd.slackFor(this.tab)
+    const deadline = this.#owner.now() + CONNECT_TIMEOUT + this.#owner.topology.extraTimeoutFor(this.tab)
     const candidates = new Candidates((some) => this.#sendSignal({ type: 'candidates', epoch, candidates: some }))
-    attempt = { epoch, line: link, deadline, candidates, isAnswered: !initiator }
+    attempt = { epoch, link, deadline, candidates, isAnswered: !initiator }
     this.#attempt = attempt
     this.#owner.reschedule()
     return attempt
@@ -194,15 +199,15 @@ export class DirectConnection {
   #handleOffer(epoch: number, sdp: string): void {
     if (this.#isInitiator) return this.#owner.count('refused:wrong-side')
     if (epoch <= this.#lastEpoch) return this.#owner.count('refused:epoch')
-    this.#attempt?.line.destroy()
-    this.#open(epoch, false).line.channel.signal({ type: 'offer', sdp })
+    this.#attempt?.link.destroy()
+    this.#open(epoch, false).link.channel.signal({ type: 'offer', sdp })
   }
 
   #handleAnswer(epoch: number, sdp: string): void {
     const attempt = this.#attempt
     if (attempt === null || attempt.epoch !== epoch || attempt.isAnswered) return this.#owner.count('refused:epoch')
     attempt.isAnswered = true
-    attempt.line.channel.signal({ type: 'answer', sdp })
+    attempt.link.channel.signal({ type: 'answer', sdp })
   }
 
   #handleCandidates(epoch: number, candidates: readonly Candidate[]): void {
@@ -211,7 +216,7 @@ export class DirectConnection {
     if (attempt === null && epoch === this.#lastEpoch) return undefined
     if (attempt === null || attempt.epoch !== epoch) return this.#owner.count('refused:epoch')
     if (!attempt.candidates.accepts(candidates.length)) return this.#owner.count('refused:candidates')
-    for (const candidate of candidates) attempt.line.channel.signal({ type: 'candidate', candidate })
+    for (const candidate of candidates) attempt.link.channel.signal({ type: 'candidate', candidate })
   }
 
   #handleWant(): void {
@@ -233,7 +238,7 @@ export class DirectConnection {
     this.#owner.signal(this.tab, encodeSignal(signal))
   }
 
-  #handleLinkEvent(link: PeerLink, event: LineEvent): void {
+  #handleLinkEvent(link: PeerLink, event: PeerLinkEvent): void {
     if (event.type === 'up' && link !== this.#live) this.#replace(link)
     if (link !== this.#live) {
       // A link that is not yet active can only report that it ended.
@@ -250,9 +255,9 @@ export class DirectConnection {
     return this.#emit(event)
   }
 
-  #emit(event: PairEvent): void {
+  #emit(event: MeshPeerEvent): void {
     if (event.type === 'down') this.#lostAt = this.#owner.now()
-    this.#owner.tell(this.tab, event)
+    this.#owner.emit(this.tab, event)
   }
 
   /** Makes an attempt's link the active one, once both sides have exchanged HELLOs. */
@@ -267,12 +272,12 @@ export class DirectConnection {
   /** Cancels the concurrent attempt, because the active link has recovered. The peer sees that channel close. */
   #abandon(): void {
     if (!this.#isInitiator) return
-    this.#attempt?.line.destroy()
+    this.#attempt?.link.destroy()
     this.#attempt = null
   }
 
   #fail(why: 'late' | 'closed'): void {
-    this.#attempt?.line.destroy()
+    this.#attempt?.link.destroy()
     this.#attempt = null
     this.#owner.count(`attempt:${why}`)
     this.#scheduleRetry()
@@ -282,7 +287,7 @@ export class DirectConnection {
     const link = this.#live
     this.#live = null
     if (link?.isUp === true) {
-      this.#failures = failuresKept(this.#failures, this.#owner.now() - link.since!)
+      this.#failures = remainingFailures(this.#failures, this.#owner.now() - link.since!)
       this.#emit({ type: 'down' })
     }
     this.#scheduleRetry()
@@ -294,7 +299,7 @@ export class DirectConnection {
     this.#owner.reschedule()
   }
 
-  #terminate(event: PairEvent): void {
+  #terminate(event: MeshPeerEvent): void {
     const wasUp = this.#live?.isUp === true
     this.destroy()
     if (wasUp) this.#emit({ type: 'down' })
@@ -335,7 +340,7 @@ const RECEIVED_MAX = 4 * CANDIDATES_MAX
 
 export interface Attempt {
   readonly epoch: number
-  readonly line: PeerLink
+  readonly link: PeerLink
   readonly deadline: Millis
   readonly candidates: Candidates
   isAnswered: boolean
@@ -358,7 +363,7 @@ export class Candidates {
     if (this.#waiting.length >= CANDIDATES_MAX) this.#flush()
   }
 
-  pass(now: Millis): void {
+  tick(now: Millis): void {
     if (now >= this.dueAt) this.#flush()
   }
 

@@ -5,14 +5,14 @@
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { managedNonce } from '@noble/ciphers/utils.js'
 import type { TabId } from '../host/ports.ts'
-import type { Introduce } from './types.ts'
+import type { OpenSignaling } from './types.ts'
 import { encodeUtf8 } from './utf8.ts'
 
 /** The first byte of an encrypted message. Older builds send plain JSON signals, which start with `{`. */
 const VERSION = 2
 const NUMBER_BYTES = 4
 /** The overhead per message: version, nonce, sequence number and authentication tag. */
-export const SEAL_BYTES = 1 + 24 + NUMBER_BYTES + 16
+export const ENCRYPTION_OVERHEAD = 1 + 24 + NUMBER_BYTES + 16
 /** The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends nothing new. */
 const SENDERS_MAX = 1_000
 
@@ -21,7 +21,7 @@ const SENDERS_MAX = 1_000
  * So only the addressee can decrypt a message, only once, and not after a newer one. Each page load has a new tab id, so no other page can
  * decrypt it. Messages on different paths may overtake each other, so each path needs its own instance and key.
  */
-export class Seal {
+export class PeerCipher {
   readonly #key: Uint8Array
   readonly #tab: TabId
   #sequence = 0
@@ -33,7 +33,7 @@ export class Seal {
     this.#tab = tab
   }
 
-  seal(to: TabId, bytes: Uint8Array): Uint8Array {
+  encrypt(to: TabId, bytes: Uint8Array): Uint8Array {
     const numbered = new Uint8Array(NUMBER_BYTES + bytes.byteLength)
     new DataView(numbered.buffer).setUint32(0, (this.#sequence += 1))
     numbered.set(bytes, NUMBER_BYTES)
@@ -45,8 +45,8 @@ export class Seal {
   }
 
   /** Returns null unless `from` encrypted the message for this tab and no newer one was decrypted before. */
-  open(from: TabId, encrypted: Uint8Array): Uint8Array | null {
-    if (encrypted[0] !== VERSION || encrypted.byteLength < SEAL_BYTES) return null
+  decrypt(from: TabId, encrypted: Uint8Array): Uint8Array | null {
+    if (encrypted[0] !== VERSION || encrypted.byteLength < ENCRYPTION_OVERHEAD) return null
     const numbered = this.#tryDecrypt(from, encrypted.subarray(1))
     if (numbered === null) return null
     const number = new DataView(numbered.buffer, numbered.byteOffset).getUint32(0)
@@ -80,17 +80,17 @@ export class Seal {
  * Wraps a signaling client to encrypt signals end to end. A tab whose id does not prove knowledge of the secret has an older build or is
  * forged, and gets plaintext signals.
  */
-export function sealedBy(peerCipher: Seal, isProven: (tab: TabId) => boolean, connect: Introduce): Introduce {
+export function withEncryptedSignals(peerCipher: PeerCipher, isProven: (tab: TabId) => boolean, connect: OpenSignaling): OpenSignaling {
   return (events) => {
     const client = connect({
       ...events,
       signal(from, bytes) {
-        const plaintext = isProven(from) ? peerCipher.open(from, bytes) : bytes
+        const plaintext = isProven(from) ? peerCipher.decrypt(from, bytes) : bytes
         if (plaintext === null) events.count('refused:seal')
         else events.signal(from, plaintext)
       },
     })
-    return { ...client, signal: (to, bytes) => client.signal(to, isProven(to) ? peerCipher.seal(to, bytes) : bytes) }
+    return { ...client, signal: (to, bytes) => client.signal(to, isProven(to) ? peerCipher.encrypt(to, bytes) : bytes) }
   }
 }
 

@@ -37,11 +37,11 @@ const ROUND_TRIP_MAX: Millis = 2_000
 const PINGS = TIMES.linkLost / TIMES.ping
 
 /** The state of a channel that has just opened. */
-export function greet(now: Millis): Liveness {
+export function startHandshake(now: Millis): Liveness {
   return { name: 'greeting', since: now, heard: now, due: now, granted: false, asked: null, answeredAt: now, hello: null }
 }
 
-export function hear(before: Liveness, frame: ChannelFrame, now: Millis, silence: Millis = TIMES.linkLost): LinkStep {
+export function handleFrame(before: Liveness, frame: ChannelFrame, now: Millis, silence: Millis = TIMES.linkLost): LinkStep {
   const hello = 'hello' in frame ? frame.hello : before.hello
   const asked = frame.type === 'ask' ? (before.asked ?? Math.max(now, before.answeredAt)) : frame.type === 'answer' ? before.asked : null
   const link: Liveness = { ...before, heard: now, granted: false, asked, hello }
@@ -59,17 +59,17 @@ export function hear(before: Liveness, frame: ChannelFrame, now: Millis, silence
 }
 
 /** Postpones the next ping after a frame was sent, because any frame shows that we are alive. */
-export function said(link: Liveness, now: Millis, silence: Millis): Liveness {
+export function frameSent(link: Liveness, now: Millis, silence: Millis): Liveness {
   return link.name === 'up' ? { ...link, due: now + silence / PINGS } : link
 }
 
 /** Restarts the silence timer and makes a ping due at once. */
-export function wake(link: Liveness, now: Millis): Liveness {
+export function resumeFromIdle(link: Liveness, now: Millis): Liveness {
   return link.name === 'up' ? { ...link, heard: now, due: now } : link
 }
 
 /** Applies a reduced silence timeout. The peer could not know of the change, so the shorter timeout counts from now. */
-export function shorten(link: Liveness, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Liveness {
+export function shortenTimeout(link: Liveness, now: Millis, { from, to }: { readonly from: Millis; readonly to: Millis }): Liveness {
   if (to >= from) return link
   return { ...link, heard: Math.min(now, link.heard + from - to), due: Math.min(link.due, now + to / PINGS) }
 }
@@ -78,7 +78,7 @@ export function shorten(link: Liveness, now: Millis, { from, to }: { readonly fr
  * Advances the timers. If our own timer fired late (`isLate`), frames may be queued behind it, so an expired timeout is extended. That
  * happens only once, because a page whose timers are always late must still detect lost links.
  */
-export function pass(before: Liveness, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
+export function tickLiveness(before: Liveness, now: Millis, isLate: boolean, silence: Millis = TIMES.linkLost): LinkStep {
   const due = now + silence / PINGS
   if (before.name === 'greeting') return now < before.due ? stay(before) : { link: { ...before, due }, send: ['ask'], event: null }
   if (now >= lostAt(before, silence)) {

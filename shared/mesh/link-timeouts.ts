@@ -4,7 +4,7 @@
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { TIMES } from '../limits.ts'
-import type { PairOwner } from './options.ts'
+import type { MeshPeerOwner } from './options.ts'
 
 /** Extra timeout per peer on the server relay, where a tab sends to one peer at a time, ten times a second. */
 const SERVER_TIMEOUT_PER_PEER: Millis = 250
@@ -14,13 +14,15 @@ const SERVER_TIMEOUT_PER_PEER: Millis = 250
  */
 const SPARSE_TIMEOUTS = { withRelayPeer: 240_000, without: 30_000 } as const
 
-export function directSilence(tab: TabId, { crowd: topology }: PairOwner): Millis {
-  return TIMES.linkLost + topology.slackFor(tab)
+export function directTimeout(tab: TabId, { topology }: MeshPeerOwner): Millis {
+  return TIMES.linkLost + topology.extraTimeoutFor(tab)
 }
 
-export function detourSilence(tab: TabId, owner: PairOwner, isUp: boolean): Millis {
-  const path = owner.ways().to(tab)
+export function relayedTimeout(tab: TabId, owner: MeshPeerOwner, isUp: boolean): Millis {
+  const path = owner.relays().pathTo(tab)
   const hasRelayPeer = path !== null && typeof path === 'object'
-  if (owner.crowd.isLoose(tab)) return hasRelayPeer && isUp ? SPARSE_TIMEOUTS.withRelayPeer : SPARSE_TIMEOUTS.without
-  return path === 'server' && !owner.isServed(tab) ? Math.max(TIMES.linkLost, owner.crowd.others * SERVER_TIMEOUT_PER_PEER) : TIMES.linkLost
+  if (owner.topology.isSparse(tab)) return hasRelayPeer && isUp ? SPARSE_TIMEOUTS.withRelayPeer : SPARSE_TIMEOUTS.without
+  return path === 'server' && !owner.involvesKeeper(tab)
+    ? Math.max(TIMES.linkLost, owner.topology.others * SERVER_TIMEOUT_PER_PEER)
+    : TIMES.linkLost
 }

@@ -17,10 +17,20 @@ import {
   type FramePart,
   type RelayFrame,
 } from './frames.ts'
-import { dueAt, greet, hear, pass, said, shorten, wake, type Liveness, type LinkStep } from './link-liveness.ts'
+import {
+  dueAt,
+  startHandshake,
+  handleFrame,
+  tickLiveness,
+  frameSent,
+  shortenTimeout,
+  resumeFromIdle,
+  type Liveness,
+  type LinkStep,
+} from './link-liveness.ts'
 import type { Channel, ChannelEvents } from './types.ts'
 
-export type LineEvent =
+export type PeerLinkEvent =
   | { readonly type: 'up' | 'hello'; readonly hello: Uint8Array }
   | { readonly type: 'down' }
   | { readonly type: 'message'; readonly message: Uint8Array }
@@ -30,7 +40,7 @@ export type LineEvent =
   | { readonly type: 'bye'; readonly message: Uint8Array }
   | { readonly type: 'closed' }
 
-export interface LineOwner {
+export interface PeerLinkOwner {
   now(): Millis
   hello(): Uint8Array
   /** True while an injected fault drops every frame, in both directions. */
@@ -45,9 +55,9 @@ export interface LineOwner {
   reschedule(): void
   count(what: string): void
   /** Reports bytes sent or received, excluding those relayed for other tabs. */
-  moved(bytes: number): void
+  countBytes(bytes: number): void
   /** Reports a link event. Never called after `destroy`. */
-  tell(event: LineEvent): void
+  emit(event: PeerLinkEvent): void
 }
 
 export type LastFrame = Extract<ChannelFrame, { readonly type: 'bye' | 'refuse' }>
@@ -62,7 +72,7 @@ const IDLE_TIMEOUT: Millis = 30_000
 
 export class PeerLink {
   readonly channel: Channel
-  readonly #owner: LineOwner
+  readonly #owner: PeerLinkOwner
   #liveness: Liveness | null = null
   #assembly: Assembly | null = null
   readonly #bulk: Uint8Array[] = []
@@ -81,7 +91,7 @@ export class PeerLink {
   /** The HELLO of an unproven peer. Stored for rechecking, because the peer sends it only once. */
   #unprovenHello: Extract<ChannelFrame, { readonly hello: Uint8Array }> | null = null
 
-  constructor(owner: LineOwner, open: (events: Omit<ChannelEvents, 'signal'>) => Channel) {
+  constructor(owner: PeerLinkOwner, open: (events: Omit<ChannelEvents, 'signal'>) => Channel) {
     this.#owner = owner
     this.#isAdmitted = owner.isProven
     this.channel = open({
@@ -124,15 +134,15 @@ export class PeerLink {
     if (isIdle === this.#isIdle) return
     this.#isIdle = isIdle
     if (isIdle || this.#liveness === null) return
-    this.#liveness = wake(this.#liveness, this.#owner.now())
+    this.#liveness = resumeFromIdle(this.#liveness, this.#owner.now())
     this.#owner.reschedule()
   }
 
-  pass(now: Millis, isLate: boolean): void {
+  tick(now: Millis, isLate: boolean): void {
     if (!this.#isAdmitted) return this.#checkAdmission(now)
     const change = { from: this.#lastTimeout, to: this.#owner.silence() }
     this.#lastTimeout = change.to
-    if (this.#liveness !== null) this.#step(pass(shorten(this.#liveness, now, change), now, isLate, this.#silence))
+    if (this.#liveness !== null) this.#step(tickLiveness(shortenTimeout(this.#liveness, now, change), now, isLate, this.#silence))
     if (this.#isHelloPending) this.announce()
   }
 
@@ -170,7 +180,7 @@ export class PeerLink {
   }
 
   /** Sends a relay frame. Returns false if it would delay this tab's own messages, or if it was not sent. */
-  carry(frame: RelayFrame): boolean {
+  relay(frame: RelayFrame): boolean {
     return this.isUp && this.channel.buffered() <= this.channel.capacity.bulk && this.#sendFrame(frame)
   }
 
@@ -193,8 +203,8 @@ export class PeerLink {
 
   #open(): void {
     if (this.#isDead || this.#liveness !== null) return
-    this.#liveness = greet(this.#owner.now())
-    this.pass(this.#owner.now(), false)
+    this.#liveness = startHandshake(this.#owner.now())
+    this.tick(this.#owner.now(), false)
     this.#owner.reschedule()
   }
 
@@ -209,11 +219,11 @@ export class PeerLink {
     if (this.#liveness === null || this.#isDead) return
     if (this.#unprovenHello !== null && this.#owner.admits(this.#unprovenHello.hello)) {
       this.#isAdmitted = true
-      this.#step(hear(this.#liveness, this.#unprovenHello, now, this.#silence))
+      this.#step(handleFrame(this.#liveness, this.#unprovenHello, now, this.#silence))
     } else if (now - this.#liveness.since >= ADMISSION_TIMEOUT) {
       // Older builds then show "Reload to join them". Locally, the peer is treated as gone.
       this.end({ type: 'refuse', reason: 'protocol' })
-      this.#owner.tell({ type: 'bye', message: NO_MESSAGE })
+      this.#owner.emit({ type: 'bye', message: NO_MESSAGE })
     } else {
       this.#liveness = { ...this.#liveness, due: now + TIMES.ping }
     }
@@ -223,7 +233,7 @@ export class PeerLink {
     if (this.#isDead) return
     this.#isDead = true
     this.#dropBulk()
-    this.#owner.tell({ type: 'closed' })
+    this.#owner.emit({ type: 'closed' })
   }
 
   #receive(bytes: Uint8Array | null): void {
@@ -235,26 +245,26 @@ export class PeerLink {
     if (!decoded.ok) return this.#owner.count(`refused:${decoded.error}`)
     const frame = decoded.value
     if (!this.#isAdmitted) return this.#handleUnproven(frame)
-    if (frame.type !== 'carry') this.#owner.moved(bytes!.byteLength)
-    this.#step(hear(this.#liveness!, frame, this.#owner.now(), this.#silence))
+    if (frame.type !== 'carry') this.#owner.countBytes(bytes!.byteLength)
+    this.#step(handleFrame(this.#liveness!, frame, this.#owner.now(), this.#silence))
     if (!this.#isDead) this.#dispatch(frame)
   }
 
   #dispatch(frame: ChannelFrame): void {
-    if (frame.type === 'bye') return this.#owner.tell({ type: 'bye', message: frame.message })
-    if (frame.type === 'refuse') return this.#owner.tell({ type: 'refused', reason: frame.reason })
+    if (frame.type === 'bye') return this.#owner.emit({ type: 'bye', message: frame.message })
+    if (frame.type === 'refuse') return this.#owner.emit({ type: 'refused', reason: frame.reason })
     if (frame.type !== 'whole' && frame.type !== 'part' && frame.type !== 'carry') return undefined
     // An `ask` is always sent first, so this happens only after a cut or with a faulty peer.
     if (!this.isUp) return this.#owner.count('dropped:greeting')
     if (frame.type === 'part') return this.#assemble(frame)
-    return this.#owner.tell(frame.type === 'carry' ? frame : { type: 'message', message: frame.message })
+    return this.#owner.emit(frame.type === 'carry' ? frame : { type: 'message', message: frame.message })
   }
 
   #assemble(part: FramePart): void {
     const assembled = assemble(this.#assembly, part)
     this.#assembly = assembled.type === 'incomplete' ? assembled.assembly : null
     if (assembled.type === 'gap') this.#owner.count('refused:gap')
-    if (assembled.type === 'complete') this.#owner.tell({ type: 'message', message: assembled.message })
+    if (assembled.type === 'complete') this.#owner.emit({ type: 'message', message: assembled.message })
   }
 
   #step({ link, send, event }: LinkStep): void {
@@ -263,9 +273,9 @@ export class PeerLink {
     if (event === 'down') {
       this.#assembly = null
       this.#dropBulk()
-      this.#owner.tell({ type: 'down' })
+      this.#owner.emit({ type: 'down' })
     }
-    if (event === 'up' || event === 'hello') this.#owner.tell({ type: event, hello: link.hello! })
+    if (event === 'up' || event === 'hello') this.#owner.emit({ type: event, hello: link.hello! })
   }
 
   /** Returns whether the frame was sent. */
@@ -277,8 +287,8 @@ export class PeerLink {
       this.#owner.count(`dropped:${why}`)
       return false
     }
-    if (frame.type !== 'carry') this.#owner.moved(bytes.byteLength)
-    if (this.#liveness !== null) this.#liveness = said(this.#liveness, this.#owner.now(), this.#silence)
+    if (frame.type !== 'carry') this.#owner.countBytes(bytes.byteLength)
+    if (this.#liveness !== null) this.#liveness = frameSent(this.#liveness, this.#owner.now(), this.#silence)
     return true
   }
 

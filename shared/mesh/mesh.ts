@@ -5,21 +5,21 @@
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
-import { Topology, CROWD_RULES } from './topology.ts'
+import { Topology, TOPOLOGY_RULES } from './topology.ts'
 import { MeshFaults } from './fault-switch.ts'
-import type { MeshOptions, PairEvent, PairOwner, PairState, Reach } from './options.ts'
+import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { MeshPeer, worstReach } from './peer.ts'
 import { isKeeper } from './tab-id.ts'
 import type { SignalingClient, PeerPath } from './types.ts'
 import { RelayRouter } from './relay-router.ts'
 
-export type LinkState = PairState | 'gone' | 'refused'
+export type LinkState = MeshPeerState | 'gone' | 'refused'
 
 const PEERS_MAX = 2 * LIMITS.roomTabs
 
 export class Mesh implements Transport {
   readonly #options: MeshOptions
-  readonly #owner: PairOwner
+  readonly #owner: MeshPeerOwner
   readonly #peers = new Map<TabId, MeshPeer>()
   readonly #closed = new ClosedTabs()
   readonly #counts = new Map<string, number>()
@@ -42,7 +42,7 @@ export class Mesh implements Transport {
 
   constructor(options: MeshOptions) {
     this.#options = options
-    this.#topology = new Topology(options.crowd ?? CROWD_RULES, this.#peers)
+    this.#topology = new Topology(options.topologyRules ?? TOPOLOGY_RULES, this.#peers)
     this.#owner = {
       tab: options.tab,
       openChannel: options.openChannel,
@@ -51,34 +51,34 @@ export class Mesh implements Transport {
       hello: () => this.#hello!,
       isCut: (tab) => this.#faults.isCut(tab),
       isParted: (tab) => this.#faults.isParted(tab),
-      isServed: (tab) => isKeeper(tab) || isKeeper(options.tab),
+      involvesKeeper: (tab) => isKeeper(tab) || isKeeper(options.tab),
       isInServer: options.isInServer === true,
       isProven: options.isProven,
       admits: options.admits,
       ice: () => this.joined.ice,
-      crowd: this.#topology,
-      isIntroduced: () => this.#isSignalingUp,
+      topology: this.#topology,
+      isSignalingUp: () => this.#isSignalingUp,
       canStart: () => this.#isSignalingUp && this.#topology.canStart(),
       nextEpoch: () => (this.#epoch += 1),
       signal: (to, bytes) => this.#signaling?.signal(to, bytes),
-      ways: () => this.#relays,
-      moved: (bytes) => this.#relays.moved(bytes),
+      relays: () => this.#relays,
+      countBytes: (bytes) => this.#relays.countBytes(bytes),
       count: (what) => this.#count(what),
-      tell: (tab, event) => this.#handlePeerEvent(tab, event),
-      reschedule: () => this.#alarm.plan(),
+      emit: (tab, event) => this.#handlePeerEvent(tab, event),
+      reschedule: () => this.#alarm.reschedule(),
     }
     const dueAt = (): Millis => Math.min(this.#relays.dueAt, this.#topology.dueAt, ...[...this.#peers.values()].map((peer) => peer.dueAt))
     this.#alarm = new Alarm(options.clock, dueAt, (now, isLate) => this.#tick(now, isLate))
     this.#relays = new RelayRouter({
       ...this.#owner,
       linked: () => this.#topology.linked(),
-      line: (tab) => this.#peers.get(tab)?.direct ?? null,
-      seal: options.seal,
-      openNear: options.openNear,
+      link: (tab) => this.#peers.get(tab)?.direct ?? null,
+      cipher: options.cipher,
+      openLocalChannel: options.openLocalChannel,
       present: (tab) => this.#handleJoined(tab),
-      found: (tab) => this.#peers.get(tab)?.found(),
-      lost: (tab) => this.#peers.get(tab)?.lost(),
-      arrived: (from, fragment) => this.#peerOf(from)?.arrived(fragment),
+      found: (tab) => this.#peers.get(tab)?.relayFound(),
+      lost: (tab) => this.#peers.get(tab)?.relayLost(),
+      arrived: (from, fragment) => this.#peerOf(from)?.receiveRelayed(fragment),
     })
   }
 
@@ -103,8 +103,8 @@ export class Mesh implements Transport {
     return refusal
   }
 
-  wayTo(tab: TabId): PeerPath {
-    return this.#peers.get(tab)?.way ?? 'straight'
+  pathTo(tab: TabId): PeerPath {
+    return this.#peers.get(tab)?.path ?? 'straight'
   }
 
   /** The worst connectivity to any tab in the room. */
@@ -118,7 +118,7 @@ export class Mesh implements Transport {
   /** Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a listener. */
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()
-    for (const { line: link } of this.#peers.values()) link?.announce(canWait)
+    for (const { link } of this.#peers.values()) link?.announce(canWait)
     this.#start()
   }
 
@@ -128,7 +128,7 @@ export class Mesh implements Transport {
   }
 
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
-    const link = this.#peers.get(tab)?.line ?? null
+    const link = this.#peers.get(tab)?.link ?? null
     if (link === null) return this.#count('dropped:down')
     return link.send(message, mayBeLost)
   }
@@ -158,7 +158,7 @@ export class Mesh implements Transport {
 
   heal(): void {
     for (const tab of this.#faults.heal(this.#options.clock.now())) this.#peers.get(tab)?.retryNow()
-    this.#alarm.plan()
+    this.#alarm.reschedule()
   }
 
   rest(tabs: readonly TabId[]): void {
@@ -166,14 +166,14 @@ export class Mesh implements Transport {
   }
 
   vote(votes: boolean): void {
-    if (this.#topology.vote(votes)) this.#alarm.plan()
+    if (this.#topology.vote(votes)) this.#alarm.reschedule()
   }
 
   /** Retries all pending connections at once. Call it when the network is back or the page resumes. */
   retryNow(): void {
     this.#signaling?.retryNow()
     for (const peer of this.#peers.values()) peer.retryNow()
-    this.#alarm.plan()
+    this.#alarm.reschedule()
   }
 
   close(): void {
@@ -182,7 +182,7 @@ export class Mesh implements Transport {
 
   #start(): void {
     if (this.#signaling !== null || this.#hello === null || this.#listener === null || this.#isClosed) return
-    this.#signaling = this.#options.introduce({
+    this.#signaling = this.#options.openSignaling({
       up: (joined) => this.#handleSignalingUp(joined),
       down: () => this.#handleSignalingDown(),
       full: () => this.#handleSignalingDown(true),
@@ -218,20 +218,20 @@ export class Mesh implements Transport {
   }
 
   #handleJoined(tab: TabId): void {
-    this.#peerOf(tab)?.present(true)
-    this.#alarm.plan()
+    this.#peerOf(tab)?.setPresent(true)
+    this.#alarm.reschedule()
   }
 
   /** Handles a tab that left the signaling room. An existing link stays up, unless it depends on the signaling server. */
   #handleLeft(tab: TabId): void {
     const peer = this.#peers.get(tab)
     if (peer?.state === 'up') this.#listener?.left(tab)
-    peer?.present(false)
+    peer?.setPresent(false)
     this.#prune(tab)
   }
 
   #handleSignal(from: TabId, bytes: Uint8Array): void {
-    if (this.#options.isProven(from) && this.#relays.signaled(from, bytes)) return undefined
+    if (this.#options.isProven(from) && this.#relays.handleSignal(from, bytes)) return undefined
     const peer = this.#peerOf(from)
     if (peer === null) return this.#count('refused:stranger')
     peer.receive(bytes)
@@ -252,18 +252,18 @@ export class Mesh implements Transport {
     if (this.#peers.get(tab)?.isIdle === true) this.#peers.delete(tab)
   }
 
-  #handlePeerEvent(tab: TabId, event: PairEvent): void {
+  #handlePeerEvent(tab: TabId, event: MeshPeerEvent): void {
     const listener = this.#listener
     switch (event.type) {
       case 'up':
-        this.#alarm.plan()
+        this.#alarm.reschedule()
         return listener?.up(tab, event.hello)
       case 'hello':
         return listener?.hello(tab, event.hello)
       case 'down':
         return listener?.down(tab)
       case 'carry':
-        return this.#relays.hear(tab, event)
+        return this.#relays.handle(tab, event)
       case 'message':
         return listener?.message(tab, event.message)
       case 'gone':
@@ -279,7 +279,7 @@ export class Mesh implements Transport {
     this.#peers.delete(tab)
     this.#closed.add(tab, why)
     this.#relays.forget(tab)
-    this.#alarm.plan()
+    this.#alarm.reschedule()
   }
 
   #end(): void {
@@ -291,10 +291,10 @@ export class Mesh implements Transport {
   }
 
   #tick(now: Millis, isLate: boolean): void {
-    this.#relays.pass()
-    this.#topology.pass(now)
+    this.#relays.tick()
+    this.#topology.tick(now)
     for (const peer of this.#peers.values()) {
-      peer.pass(now, isLate)
+      peer.tick(now, isLate)
       this.#prune(peer.tab)
     }
   }
@@ -323,7 +323,7 @@ export class Alarm {
   }
 
   /** Moves the timer forward if the earliest deadline is now sooner. */
-  plan(): void {
+  reschedule(): void {
     const at = this.#isOver ? Infinity : this.#dueAt()
     if (at === Infinity || (this.#wake !== null && this.#wake.at <= at)) return
     this.#wake?.cancel()
@@ -340,7 +340,7 @@ export class Alarm {
     this.#wake = null
     const now = this.#clock.now()
     this.#tick(now, now - Math.max(at, 0) >= LATE)
-    this.plan()
+    this.reschedule()
   }
 }
 

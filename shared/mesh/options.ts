@@ -1,32 +1,32 @@
 /** The mesh's options, the context that its peers share, and the events that peers report. */
 import type { Clock, Millis, TabId } from '../host/ports.ts'
 import type { IceServer } from '../signaling.ts'
-import type { Topology, CrowdRules } from './topology.ts'
-import type { LineEvent } from './link.ts'
+import type { Topology, TopologyRules } from './topology.ts'
+import type { PeerLinkEvent } from './link.ts'
 import type { RelayRouter } from './relay-router.ts'
-import type { Introduce, LocalChannel, NearEvents, OpenChannel } from './types.ts'
-import type { Seal } from './encryption.ts'
+import type { OpenSignaling, LocalChannel, LocalChannelEvents, OpenChannel } from './types.ts'
+import type { PeerCipher } from './encryption.ts'
 
 export interface MeshOptions {
   readonly tab: TabId
   readonly clock: Clock
   readonly openChannel: OpenChannel
-  readonly introduce: Introduce
+  readonly openSignaling: OpenSignaling
   /** Opens the channel to other tabs of this browser. Null if there is no such channel. */
-  readonly openNear: ((events: NearEvents) => LocalChannel) | null
+  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
   /** True if this mesh runs inside the signaling server, which delivers its signals at once and without a rate limit. */
   readonly isInServer?: boolean
   /** Encrypts the fragments that other peers relay. */
-  readonly seal: Seal
+  readonly cipher: PeerCipher
   /** True if the tab's id proves that it knows the share link's secret. */
   readonly isProven: (tab: TabId) => boolean
   /** Whether a tab without that proof may be answered, given its HELLO. Called for each HELLO. */
   readonly admits: (hello: Uint8Array) => boolean
   /** Overrides the topology rules in tests. */
-  readonly crowd?: CrowdRules
+  readonly topologyRules?: TopologyRules
 }
 
-export type PairState = 'waiting' | 'connecting' | 'up' | 'silent'
+export type MeshPeerState = 'waiting' | 'connecting' | 'up' | 'silent'
 
 /**
  * Connectivity to the tabs in the room. `linked`: all links are up. `trying`: some are still connecting. `apart`: some fail to connect.
@@ -34,13 +34,13 @@ export type PairState = 'waiting' | 'connecting' | 'up' | 'silent'
  */
 export type Reach = 'linked' | 'trying' | 'apart' | 'full'
 
-export type PairEvent =
-  | Exclude<LineEvent, { readonly type: 'closed' | 'bye' | 'refused' }>
+export type MeshPeerEvent =
+  | Exclude<PeerLinkEvent, { readonly type: 'closed' | 'bye' | 'refused' }>
   /** The peer's page has closed for good. Its last `message` and a `down` event precede this. */
   | { readonly type: 'gone' }
   | { readonly type: 'refused'; readonly reason: string }
 
-export interface PairOwner {
+export interface MeshPeerOwner {
   readonly tab: TabId
   readonly openChannel: OpenChannel
   now(): Millis
@@ -50,7 +50,7 @@ export interface PairOwner {
   /** True if an injected fault cuts only the direct link. */
   isParted(tab: TabId): boolean
   /** True if this tab or the peer is a keeper, so that they connect only through the signaling server (N13). */
-  isServed(tab: TabId): boolean
+  involvesKeeper(tab: TabId): boolean
   readonly isInServer: boolean
   /** True if the tab's id proves that it knows the share link's secret. */
   isProven(tab: TabId): boolean
@@ -58,18 +58,18 @@ export interface PairOwner {
   admits(hello: Uint8Array): boolean
   ice(): readonly IceServer[]
   /** True while the signaling server is connected. */
-  isIntroduced(): boolean
-  readonly crowd: Topology
+  isSignalingUp(): boolean
+  readonly topology: Topology
   /** True if signaling is up and the limit on concurrent connection attempts is not reached. */
   canStart(): boolean
   nextEpoch(): number
   signal(to: TabId, bytes: Uint8Array): void
   /** The router for tabs without a direct link. */
-  ways(): RelayRouter
+  relays(): RelayRouter
   /** Reports bytes sent or received, excluding those relayed for other tabs. */
-  moved(bytes: number): void
+  countBytes(bytes: number): void
   count(what: string): void
-  tell(tab: TabId, event: PairEvent): void
+  emit(tab: TabId, event: MeshPeerEvent): void
   /** Called when a deadline may have moved earlier. */
   reschedule(): void
 }

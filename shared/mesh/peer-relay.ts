@@ -5,17 +5,17 @@
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
 import type { PeerLink } from './link.ts'
-import type { Seal } from './encryption.ts'
+import type { PeerCipher } from './encryption.ts'
 
-export interface CarriersOwner {
+export interface PeerRelayOwner {
   now(): Millis
   random(): number
   /** Tabs with a direct link that is up. */
   linked(): readonly TabId[]
   /** The direct link to `tab`, or null unless it is up. */
-  line(tab: TabId): PeerLink | null
+  link(tab: TabId): PeerLink | null
   /** Encrypts and authenticates fragments end to end. */
-  readonly seal: Seal
+  readonly cipher: PeerCipher
   count(what: string): void
   /** Called when a relay path to `tab` was found. */
   found(tab: TabId): void
@@ -31,20 +31,20 @@ const ALLOWANCE_MAX = 1024 * 1024
 const NOTHING = new Uint8Array(0)
 
 export class PeerRelay {
-  readonly #owner: CarriersOwner
+  readonly #owner: PeerRelayOwner
   readonly #relayPeers = new Map<TabId, TabId>()
   #allowance = ALLOWANCE_MAX
   #allowedAt: Millis
 
-  constructor(owner: CarriersOwner) {
+  constructor(owner: PeerRelayOwner) {
     this.#owner = owner
     this.#allowedAt = owner.now()
   }
 
   /** The relay peer for `tab`, or null if there is none. */
-  to(tab: TabId): TabId | null {
+  relayPeerFor(tab: TabId): TabId | null {
     const relayPeer = this.#relayPeers.get(tab)
-    return relayPeer !== undefined && this.#owner.line(relayPeer) !== null ? relayPeer : null
+    return relayPeer !== undefined && this.#owner.link(relayPeer) !== null ? relayPeer : null
   }
 
   /** Asks `howMany` randomly chosen direct peers whether they can relay to `tab`. */
@@ -55,8 +55,8 @@ export class PeerRelay {
 
   /** Returns false if the fragment was not sent. */
   send(tab: TabId, fragment: Uint8Array): boolean {
-    const relayPeer = this.to(tab)
-    return relayPeer !== null && this.#sendFrame(relayPeer, 'to', tab, this.#owner.seal.seal(tab, fragment))
+    const relayPeer = this.relayPeerFor(tab)
+    return relayPeer !== null && this.#sendFrame(relayPeer, 'to', tab, this.#owner.cipher.encrypt(tab, fragment))
   }
 
   forget(tab: TabId): void {
@@ -74,16 +74,16 @@ export class PeerRelay {
   }
 
   /** Adds this tab's own traffic to its relay budget. */
-  moved(bytes: number): void {
+  countBytes(bytes: number): void {
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + bytes)
   }
 
-  hear(from: TabId, { step, tab, piece: fragment }: RelayFrame): void {
+  handle(from: TabId, { step, tab, piece: fragment }: RelayFrame): void {
     switch (step) {
       case 'ask':
-        return void this.#sendFrame(from, this.#owner.line(tab) === null ? 'cannot' : 'can', tab)
+        return void this.#sendFrame(from, this.#owner.link(tab) === null ? 'cannot' : 'can', tab)
       case 'can':
-        return this.to(tab) === null ? this.#useRelay(tab, from) : undefined
+        return this.relayPeerFor(tab) === null ? this.#useRelay(tab, from) : undefined
       case 'cannot':
         return this.#relayPeers.get(tab) === from ? this.#lose(tab) : undefined
       case 'to':
@@ -94,9 +94,9 @@ export class PeerRelay {
   }
 
   #receive(relayPeer: TabId, from: TabId, encrypted: Uint8Array): void {
-    const fragment = this.#owner.seal.open(from, encrypted)
+    const fragment = this.#owner.cipher.decrypt(from, encrypted)
     if (fragment === null) return this.#owner.count('refused:seal')
-    if (this.to(from) === null) this.#useRelay(from, relayPeer)
+    if (this.relayPeerFor(from) === null) this.#useRelay(from, relayPeer)
     return this.#owner.arrived(from, fragment)
   }
 
@@ -111,7 +111,7 @@ export class PeerRelay {
   }
 
   #forward(from: TabId, to: TabId, fragment: Uint8Array): void {
-    if (this.#owner.line(to) === null) return void this.#sendFrame(from, 'cannot', to)
+    if (this.#owner.link(to) === null) return void this.#sendFrame(from, 'cannot', to)
     const now = this.#owner.now()
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + ((now - this.#allowedAt) / 1_000) * SPARE_PER_SECOND)
     this.#allowedAt = now
@@ -121,6 +121,6 @@ export class PeerRelay {
   }
 
   #sendFrame(to: TabId, step: RelayFrame['step'], tab: TabId, fragment: Uint8Array = NOTHING): boolean {
-    return this.#owner.line(to)?.carry({ type: 'carry', step, tab, piece: fragment }) ?? false
+    return this.#owner.link(to)?.relay({ type: 'carry', step, tab, piece: fragment }) ?? false
   }
 }

@@ -5,9 +5,9 @@
 import type { Millis, TabId } from '../host/ports.ts'
 import { RelayedConnection } from './relayed-connection.ts'
 import { DirectConnection } from './direct-connection.ts'
-import type { LastFrame, PeerLink, LineEvent } from './link.ts'
-import type { PairEvent, PairOwner, PairState, Reach } from './options.ts'
-import { detourSilence } from './link-timeouts.ts'
+import type { LastFrame, PeerLink, PeerLinkEvent } from './link.ts'
+import type { MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
+import { relayedTimeout } from './link-timeouts.ts'
 import type { PeerPath } from './types.ts'
 
 /** A peer counts as unreachable after this long. A live page connects sooner, even with a one-way latency of a second. */
@@ -33,7 +33,7 @@ export function worstReach(peers: Iterable<MeshPeer>, now: Millis): Reach {
 
 export class MeshPeer {
   readonly tab: TabId
-  readonly #owner: PairOwner
+  readonly #owner: MeshPeerOwner
   readonly #direct: DirectConnection
   readonly #relayed: RelayedConnection
   readonly #involvesKeeper: boolean
@@ -41,16 +41,16 @@ export class MeshPeer {
   /** A random number from 0 to 1 that staggers when the peers in a large room seek a relay. */
   #jitter: number | null = null
 
-  constructor(tab: TabId, owner: PairOwner) {
+  constructor(tab: TabId, owner: MeshPeerOwner) {
     this.tab = tab
     this.#owner = owner
-    const involvesKeeper = owner.isServed(tab)
+    const involvesKeeper = owner.involvesKeeper(tab)
     this.#involvesKeeper = involvesKeeper
     this.#direct = new DirectConnection(tab, {
       ...owner,
       canStart: () => !involvesKeeper && owner.canStart(),
       isCut: () => owner.isCut(tab) || owner.isParted(tab),
-      tell: (_, event) => this.#handleDirectEvent(event),
+      emit: (_, event) => this.#handleDirectEvent(event),
     })
     this.#relayed = new RelayedConnection({
       now: () => owner.now(),
@@ -61,23 +61,23 @@ export class MeshPeer {
       admits: () => false,
       reschedule: () => owner.reschedule(),
       count: (what) => owner.count(what),
-      moved: (bytes) => owner.moved(bytes),
-      tell: (event) => this.#handleRelayedEvent(event),
-      isCarried: () => owner.ways().to(tab) !== null,
-      isSlow: () => !involvesKeeper && owner.ways().to(tab) === 'server',
-      isLoose: () => !involvesKeeper && owner.crowd.isLoose(tab),
-      isServed: involvesKeeper,
+      countBytes: (bytes) => owner.countBytes(bytes),
+      emit: (event) => this.#handleRelayedEvent(event),
+      hasRelay: () => owner.relays().pathTo(tab) !== null,
+      isSlow: () => !involvesKeeper && owner.relays().pathTo(tab) === 'server',
+      isSparse: () => !involvesKeeper && owner.topology.isSparse(tab),
+      involvesKeeper,
       isInServer: owner.isInServer,
-      silence: () => detourSilence(tab, owner, this.#relayed.line?.isUp === true),
-      slack: () => (involvesKeeper || owner.crowd.wants(tab) ? 0 : owner.crowd.slackFor(tab)),
-      seek: () => owner.ways().seek(tab),
-      carry: (fragment) => owner.ways().send(tab, fragment),
-      inVain: () => owner.ways().inVain(tab),
+      silence: () => relayedTimeout(tab, owner, this.#relayed.link?.isUp === true),
+      extraDelay: () => (involvesKeeper || owner.topology.wants(tab) ? 0 : owner.topology.extraTimeoutFor(tab)),
+      seek: () => owner.relays().seek(tab),
+      relay: (fragment) => owner.relays().send(tab, fragment),
+      dropPath: () => owner.relays().dropPath(tab),
     })
   }
 
-  get state(): PairState {
-    return this.#relayed.line?.isUp === true ? 'up' : this.#direct.state
+  get state(): MeshPeerState {
+    return this.#relayed.link?.isUp === true ? 'up' : this.#direct.state
   }
 
   get isConnecting(): boolean {
@@ -85,23 +85,23 @@ export class MeshPeer {
   }
 
   get isIdle(): boolean {
-    return this.#direct.isIdle && this.#relayed.line === null
+    return this.#direct.isIdle && this.#relayed.link === null
   }
 
   /** The direct link while it is up. Only direct links relay for other tabs. */
   get direct(): PeerLink | null {
-    return this.#direct.line
+    return this.#direct.link
   }
 
   /** The link in use, direct or relayed. Null if neither is up. */
-  get line(): PeerLink | null {
-    const relayed = this.#relayed.line
-    return this.#direct.line ?? (relayed?.isUp === true ? relayed : null)
+  get link(): PeerLink | null {
+    const relayed = this.#relayed.link
+    return this.#direct.link ?? (relayed?.isUp === true ? relayed : null)
   }
 
-  get way(): PeerPath {
-    const isRelayed = this.direct === null && !this.#involvesKeeper && this.#owner.crowd.wants(this.tab)
-    return (isRelayed ? this.#owner.ways().to(this.tab) : null) ?? 'straight'
+  get path(): PeerPath {
+    const isRelayed = this.direct === null && !this.#involvesKeeper && this.#owner.topology.wants(this.tab)
+    return (isRelayed ? this.#owner.relays().pathTo(this.tab) : null) ?? 'straight'
   }
 
   get dueAt(): Millis {
@@ -112,31 +112,31 @@ export class MeshPeer {
    * `trying` while the peer is in the room without a needed link, and `apart` once that has lasted longer than connecting or closing takes.
    */
   reach(now: Millis): Reach {
-    const isMissed = this.line === null && !this.#owner.isCut(this.tab) && this.#owner.crowd.wants(this.tab)
+    const isMissed = this.link === null && !this.#owner.isCut(this.tab) && this.#owner.topology.wants(this.tab)
     const missing = isMissed ? this.#direct.missing : null
     if (missing === null) return 'linked'
-    const timeout = (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.crowd.slackFor(this.tab)
+    const timeout = (missing.isAgain ? UNREACHABLE_AGAIN_AFTER : UNREACHABLE_AFTER) + this.#owner.topology.extraTimeoutFor(this.tab)
     return now - missing.since >= timeout ? 'apart' : 'trying'
   }
 
-  present(isPresent: boolean): void {
-    this.#direct.present(isPresent)
+  setPresent(isPresent: boolean): void {
+    this.#direct.setPresent(isPresent)
     if (isPresent || !this.#involvesKeeper) return
     // The server is the only path to or from a keeper, so close at once instead of waiting for the timeout.
-    const wasUp = this.#relayed.line?.isUp === true
+    const wasUp = this.#relayed.link?.isUp === true
     this.#relayed.destroy()
     if (wasUp) this.#emit({ type: 'down' })
   }
 
-  pass(now: Millis, isLate: boolean): void {
-    this.#direct.pass(now, isLate)
-    if (now >= this.#relayFrom) this.#relayed.pass(now, isLate)
+  tick(now: Millis, isLate: boolean): void {
+    this.#direct.tick(now, isLate)
+    if (now >= this.#relayFrom) this.#relayed.tick(now, isLate)
   }
 
   /** Enters or leaves idle mode on both links. */
   rest(isIdle: boolean): void {
-    this.#direct.line?.rest(isIdle)
-    this.#relayed.line?.rest(isIdle)
+    this.#direct.link?.rest(isIdle)
+    this.#relayed.link?.rest(isIdle)
   }
 
   /** Retries without waiting for the backoff. Call it when network conditions have improved. */
@@ -151,20 +151,20 @@ export class MeshPeer {
   }
 
   /** Called when a relay path to the peer was found. */
-  found(): void {
+  relayFound(): void {
     if (this.#owner.now() >= this.#relayFrom) this.#relayed.begin()
     this.#owner.reschedule()
   }
 
   /** Called when the relay peer was lost. The last frames sent through it may be lost too. */
-  lost(): void {
-    this.#relayed.line?.announceAgain()
+  relayLost(): void {
+    this.#relayed.link?.announceAgain()
     this.#relayed.retryNow()
     this.#owner.reschedule()
   }
 
   /** Handles a relayed fragment. Ignored if the direct link is up, which the peer does not know yet. */
-  arrived(fragment: Uint8Array): void {
+  receiveRelayed(fragment: Uint8Array): void {
     if (this.direct !== null || this.#isClosed) return
     this.#relayed.receive(fragment)
     this.#owner.reschedule()
@@ -173,8 +173,8 @@ export class MeshPeer {
   /** Sends a final frame on every open channel, even a silent one, and closes them. */
   end(frame: LastFrame): void {
     this.#isClosed = true
-    this.#relayed.line?.end(frame)
-    this.#owner.ways().flush(this.tab)
+    this.#relayed.link?.end(frame)
+    this.#owner.relays().flush(this.tab)
     this.#direct.end(frame)
   }
 
@@ -186,42 +186,42 @@ export class MeshPeer {
 
   /** The time from which a relayed connection is needed. Infinity while the direct link is up or the peer is not in the room. */
   get #relayFrom(): Millis {
-    if (this.#relayed.line !== null) return this.direct === null ? -Infinity : Infinity
+    if (this.#relayed.link !== null) return this.direct === null ? -Infinity : Infinity
     const { missing } = this.#direct
     if (missing === null || this.#isClosed || this.#owner.isCut(this.tab) || !this.#owner.isProven(this.tab)) return Infinity
     return missing.since + (missing.isAgain || this.#involvesKeeper ? 0 : this.#relayDelay)
   }
 
   get #relayDelay(): Millis {
-    if (!this.#owner.isIntroduced()) return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.crowd.others - FEW) * OFFLINE_DELAY_PER_PEER
-    if (!this.#owner.crowd.isLoose(this.tab)) return RELAY_AFTER
-    const extraTimeout = this.#owner.crowd.slackFor(this.tab)
-    if (this.#owner.crowd.wants(this.tab)) return RELAY_AFTER_LARGE.wanted + extraTimeout
+    if (!this.#owner.isSignalingUp()) return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
+    if (!this.#owner.topology.isSparse(this.tab)) return RELAY_AFTER
+    const extraTimeout = this.#owner.topology.extraTimeoutFor(this.tab)
+    if (this.#owner.topology.wants(this.tab)) return RELAY_AFTER_LARGE.wanted + extraTimeout
     // Stagger the start, because a few voters relay for hundreds of such pairs of tabs.
     return RELAY_AFTER_LARGE.unwanted + (extraTimeout === 0 ? 0 : SPREAD * extraTimeout * (this.#jitter ??= this.#owner.random()))
   }
 
-  #handleDirectEvent(event: PairEvent): void {
-    if (event.type === 'up') this.#owner.ways().forget(this.tab)
-    if (event.type === 'up' && this.#relayed.line !== null) {
-      const wasUp = this.#relayed.line.isUp
+  #handleDirectEvent(event: MeshPeerEvent): void {
+    if (event.type === 'up') this.#owner.relays().forget(this.tab)
+    if (event.type === 'up' && this.#relayed.link !== null) {
+      const wasUp = this.#relayed.link.isUp
       this.#relayed.destroy()
       if (wasUp) this.#emit({ type: 'down' })
     }
     if (event.type === 'down') this.#relayed.retryNow()
-    if (event.type === 'down') this.#owner.ways().down(this.tab)
+    if (event.type === 'down') this.#owner.relays().down(this.tab)
     if (event.type === 'gone' || event.type === 'refused') this.#end()
     this.#emit(event)
   }
 
-  #handleRelayedEvent(event: LineEvent): void {
+  #handleRelayedEvent(event: PeerLinkEvent): void {
     switch (event.type) {
       // A relayed connection never relays for others, so that fragments cannot loop.
       case 'carry':
       case 'closed':
         return undefined
       case 'bye':
-        if (this.line !== null && event.message.byteLength > 0) this.#emit({ type: 'message', message: event.message })
+        if (this.link !== null && event.message.byteLength > 0) this.#emit({ type: 'message', message: event.message })
         return this.#terminate({ type: 'gone' })
       case 'refused':
         return this.#terminate(event)
@@ -235,19 +235,19 @@ export class MeshPeer {
     }
   }
 
-  #terminate(event: PairEvent): void {
+  #terminate(event: MeshPeerEvent): void {
     this.#end()
     this.#emit(event)
   }
 
   /** Cleans up after the peer has closed for good, whichever link reported it. */
   #end(): void {
-    const wasUp = this.line !== null
+    const wasUp = this.link !== null
     this.destroy()
     if (wasUp) this.#emit({ type: 'down' })
   }
 
-  #emit(event: PairEvent): void {
-    this.#owner.tell(this.tab, event)
+  #emit(event: MeshPeerEvent): void {
+    this.#owner.emit(this.tab, event)
   }
 }

@@ -4,21 +4,21 @@
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import type { RelayFrame } from './frames.ts'
-import { PeerRelay, type CarriersOwner } from './peer-relay.ts'
+import { PeerRelay, type PeerRelayOwner } from './peer-relay.ts'
 import type { Topology } from './topology.ts'
 import { framesIn, ServerRelay } from './server-relay.ts'
-import type { LocalChannel, NearEvents, PeerPath } from './types.ts'
+import type { LocalChannel, LocalChannelEvents, PeerPath } from './types.ts'
 
-export interface WaysOwner extends CarriersOwner {
+export interface RelayRouterOwner extends PeerRelayOwner {
   /** Opens the channel to other tabs of this browser. Null if the browser has none. */
-  readonly openNear: ((events: NearEvents) => LocalChannel) | null
+  readonly openLocalChannel: ((events: LocalChannelEvents) => LocalChannel) | null
   /** Reports a tab in this browser, which the signaling server may not know about. */
   present(tab: TabId): void
   /** True while the signaling server is connected. */
-  isIntroduced(): boolean
+  isSignalingUp(): boolean
   /** True if this tab or `tab` is a keeper (N13). */
-  isServed(tab: TabId): boolean
-  readonly crowd: Topology
+  involvesKeeper(tab: TabId): boolean
+  readonly topology: Topology
   readonly isInServer: boolean
   signal(to: TabId, bytes: Uint8Array): void
   /** Called when a deadline may have moved earlier. */
@@ -35,7 +35,7 @@ const SEARCHES_BEFORE_SERVER_SPARSE = 12
 const PEERS_PER_SEARCH = 4
 
 export class RelayRouter {
-  readonly #owner: WaysOwner
+  readonly #owner: RelayRouterOwner
   readonly #peerRelay: PeerRelay
   #localChannel: LocalChannel | null = null
   readonly #localTabs = new Set<TabId>()
@@ -43,7 +43,7 @@ export class RelayRouter {
   /** The number of unsuccessful searches for a relay peer, by target tab. */
   readonly #searches = new Map<TabId, number>()
 
-  constructor(owner: WaysOwner) {
+  constructor(owner: RelayRouterOwner) {
     this.#owner = owner
     this.#peerRelay = new PeerRelay(owner)
     this.#server = new ServerRelay(owner)
@@ -51,39 +51,43 @@ export class RelayRouter {
 
   /** Starts discovering the other tabs of this browser. */
   begin(): void {
-    this.#localChannel = this.#owner.openNear?.({ here: (tab) => this.#handleLocalTab(tab), arrived: (from, fragment) => this.#handleLocalFragment(from, fragment) }) ?? null
-    this.#localChannel?.call(null)
+    this.#localChannel =
+      this.#owner.openLocalChannel?.({
+        here: (tab) => this.#handleLocalTab(tab),
+        arrived: (from, fragment) => this.#handleLocalFragment(from, fragment),
+      }) ?? null
+    this.#localChannel?.probe(null)
   }
 
   /** The best path to `tab`, or null if none is known. */
-  to(tab: TabId): PeerPath | null {
-    if (this.#owner.isServed(tab)) return this.#owner.isIntroduced() ? 'server' : null
+  pathTo(tab: TabId): PeerPath | null {
+    if (this.#owner.involvesKeeper(tab)) return this.#owner.isSignalingUp() ? 'server' : null
     if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'
-    const over = this.#peerRelay.to(tab)
+    const over = this.#peerRelay.relayPeerFor(tab)
     if (over !== null) return { over }
-    const searches = this.#owner.crowd.isLoose(tab) ? SEARCHES_BEFORE_SERVER_SPARSE : SEARCHES_BEFORE_SERVER
-    return this.#owner.isIntroduced() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
+    const searches = this.#owner.topology.isSparse(tab) ? SEARCHES_BEFORE_SERVER_SPARSE : SEARCHES_BEFORE_SERVER
+    return this.#owner.isSignalingUp() && (this.#searches.get(tab) ?? 0) >= searches ? 'server' : null
   }
 
   get dueAt(): Millis {
     return this.#server.dueAt
   }
 
-  pass(): void {
-    this.#server.pass()
+  tick(): void {
+    this.#server.tick()
   }
 
   seek(tab: TabId): void {
-    if (this.#owner.isServed(tab)) return this.#owner.found(tab)
-    if (this.#usesLocalChannel(tab)) this.#localChannel?.call(tab)
-    this.#peerRelay.seek(tab, this.#owner.crowd.isLoose(tab) ? 1 : PEERS_PER_SEARCH)
+    if (this.#owner.involvesKeeper(tab)) return this.#owner.found(tab)
+    if (this.#usesLocalChannel(tab)) this.#localChannel?.probe(tab)
+    this.#peerRelay.seek(tab, this.#owner.topology.isSparse(tab) ? 1 : PEERS_PER_SEARCH)
     this.#searches.set(tab, (this.#searches.get(tab) ?? 0) + 1)
-    if (this.to(tab) === 'server') this.#owner.found(tab)
+    if (this.pathTo(tab) === 'server') this.#owner.found(tab)
   }
 
   /** Returns false if the fragment was not sent. */
   send(tab: TabId, fragment: Uint8Array): boolean {
-    const path = this.to(tab)
+    const path = this.pathTo(tab)
     if (path === 'server') return this.#sendViaServer(tab, fragment)
     if (path !== 'near') return this.#peerRelay.send(tab, fragment)
     this.#localChannel!.send(tab, fragment)
@@ -91,20 +95,20 @@ export class RelayRouter {
   }
 
   /** Drops the current path to a tab that does not answer on it. */
-  inVain(tab: TabId): void {
+  dropPath(tab: TabId): void {
     this.#localTabs.delete(tab)
     this.#peerRelay.forget(tab)
   }
 
   /** Drops all relay state for a tab that now has a direct link or is gone. */
   forget(tab: TabId): void {
-    this.inVain(tab)
+    this.dropPath(tab)
     this.#searches.delete(tab)
     this.#server.forget(tab)
   }
 
   /** Delivers the frames in a signal from the server relay. Returns false for any other kind of signal. */
-  signaled(from: TabId, signal: Uint8Array): boolean {
+  handleSignal(from: TabId, signal: Uint8Array): boolean {
     const frames = framesIn(signal)
     if (frames === null) return false
     // The peer has already searched for a relay peer unsuccessfully, so reply through the server at once.
@@ -116,16 +120,16 @@ export class RelayRouter {
   /** Handles the loss of the direct link to `tab`: it can no longer relay for this tab, nor this tab to it. */
   down(tab: TabId): void {
     this.#peerRelay.down(tab)
-    if (this.#owner.crowd.isLoose(tab)) this.#peerRelay.withdraw(tab)
+    if (this.#owner.topology.isSparse(tab)) this.#peerRelay.withdraw(tab)
   }
 
-  hear(from: TabId, frame: RelayFrame): void {
-    this.#peerRelay.hear(from, frame)
+  handle(from: TabId, frame: RelayFrame): void {
+    this.#peerRelay.handle(from, frame)
   }
 
   /** Adds this tab's own traffic to its relay budget. */
-  moved(bytes: number): void {
-    this.#peerRelay.moved(bytes)
+  countBytes(bytes: number): void {
+    this.#peerRelay.countBytes(bytes)
   }
 
   /** Sends the frames queued for `tab` at once, after the final frame. */
@@ -141,7 +145,7 @@ export class RelayRouter {
 
   /** BroadcastChannel delivers to every tab of the browser. In a large room, prefer a peer relay, which delivers only to the addressee. */
   #usesLocalChannel(tab: TabId): boolean {
-    return !this.#owner.crowd.isLoose(tab) || this.#owner.crowd.isAlone
+    return !this.#owner.topology.isSparse(tab) || this.#owner.topology.isAlone
   }
 
   #sendViaServer(tab: TabId, frame: Uint8Array): boolean {

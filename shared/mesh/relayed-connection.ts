@@ -3,18 +3,18 @@
  * relay path is found or the peer starts a handshake, and is dropped if the peer does not answer.
  */
 import type { Millis } from '../host/ports.ts'
-import { PeerLink, type LineOwner } from './link.ts'
+import { PeerLink, type PeerLinkOwner } from './link.ts'
 import type { Channel, ChannelEvents, Capacity } from './types.ts'
 
-export interface DetourOwner extends LineOwner, LongWayOwner {
+export interface RelayedConnectionOwner extends PeerLinkOwner, RelayChannelOwner {
   /** True if a relay path to the peer is known. */
-  isCarried(): boolean
+  hasRelay(): boolean
   /** Searches for a relay path. */
   seek(): void
   /** Extra delay between searches while no relayed link is open. */
-  slack(): Millis
+  extraDelay(): Millis
   /** Called when the peer does not answer on the current relay path. */
-  inVain(): void
+  dropPath(): void
 }
 
 const SEARCH_BACKOFF = { first: 250, max: 5_000 } as const
@@ -22,40 +22,45 @@ const SEARCH_BACKOFF = { first: 250, max: 5_000 } as const
 const TIMEOUTS_BEFORE_DROP = 3
 
 export class RelayedConnection {
-  readonly #owner: DetourOwner
+  readonly #owner: RelayedConnectionOwner
   #open: { readonly line: PeerLink; readonly way: RelayChannel } | null = null
   #retryAt: Millis
   #tries = 0
 
-  constructor(owner: DetourOwner) {
+  constructor(owner: RelayedConnectionOwner) {
     this.#owner = owner
     this.#retryAt = owner.now()
   }
 
   /** The relayed link, which may still be in its handshake. Null until a relay path is found. */
-  get line(): PeerLink | null {
+  get link(): PeerLink | null {
     return this.#open?.line ?? null
   }
 
   get dueAt(): Millis {
     if (this.#open === null) return this.#retryAt
     const { line: link, way: channel } = this.#open
-    return Math.min(link.dueAt, channel.dueAt, this.#owner.isCarried() && !this.#owner.isSlow() ? Infinity : this.#retryAt, this.#deadlineOf(link))
+    return Math.min(
+      link.dueAt,
+      channel.dueAt,
+      this.#owner.hasRelay() && !this.#owner.isSlow() ? Infinity : this.#retryAt,
+      this.#deadlineOf(link),
+    )
   }
 
   /** Advances the timers. Called repeatedly while there is no direct link. */
-  pass(now: Millis, isLate: boolean): void {
-    this.#open?.line.pass(now, isLate)
-    this.#open?.way.pass()
+  tick(now: Millis, isLate: boolean): void {
+    this.#open?.line.tick(now, isLate)
+    this.#open?.way.tick()
     if (this.#open !== null && now >= this.#deadlineOf(this.#open.line)) {
       this.destroy()
-      this.#owner.inVain()
+      this.#owner.dropPath()
       this.#scheduleSearch(now)
     }
     if (now < this.#retryAt) return
     // Use the server relay if that is all there is, but keep searching for a relay peer.
-    if (this.#owner.isCarried()) this.begin()
-    if (this.#owner.isCarried() && !this.#owner.isSlow()) return
+    if (this.#owner.hasRelay()) this.begin()
+    if (this.#owner.hasRelay() && !this.#owner.isSlow()) return
     this.#scheduleSearch(now)
     this.#owner.seek()
   }
@@ -86,7 +91,8 @@ export class RelayedConnection {
   }
 
   #scheduleSearch(now: Millis): void {
-    this.#retryAt = now + Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.slack() : 0)
+    this.#retryAt =
+      now + Math.min(SEARCH_BACKOFF.max, SEARCH_BACKOFF.first * 2 ** this.#tries) + (this.#open === null ? this.#owner.extraDelay() : 0)
     this.#tries += 1
   }
 
@@ -97,17 +103,17 @@ export class RelayedConnection {
 
 // The relay channel sends one fragment at a time and no faster than the relay can forward, so that nothing queues up there.
 
-export interface LongWayOwner {
+export interface RelayChannelOwner {
   now(): Millis
   /** True if the path is the server relay, except to and from a keeper. */
   isSlow(): boolean
   /** True if the two tabs need no direct link (N15). Never true with a keeper, which must know at once which tabs are in use (A17). */
-  isLoose(): boolean
+  isSparse(): boolean
   /** True if this tab or the peer is a keeper (N13). */
-  readonly isServed: boolean
+  readonly involvesKeeper: boolean
   readonly isInServer: boolean
   /** Relays a fragment. Returns false if it was not sent. */
-  carry(fragment: Uint8Array): boolean
+  relay(fragment: Uint8Array): boolean
 }
 
 /** A fragment and its header must fit into one relay frame or one signal. */
@@ -123,20 +129,20 @@ const SPARSE_HELLO_PAUSE: Millis = 2_000
 const QUEUE_BYTES = 256 * 1024
 
 export class RelayChannel implements Channel {
-  readonly #owner: LongWayOwner
+  readonly #owner: RelayChannelOwner
   readonly #events: Omit<ChannelEvents, 'signal'>
   /** Leaky bucket: the bytes that counted as in flight at `#levelAt`. */
   #level = 0
   #levelAt: Millis = 0
   #isFull = false
 
-  constructor(owner: LongWayOwner, events: Omit<ChannelEvents, 'signal'>) {
+  constructor(owner: RelayChannelOwner, events: Omit<ChannelEvents, 'signal'>) {
     this.#owner = owner
     this.#events = events
   }
 
   get capacity(): Capacity {
-    return { frame: FRAGMENT_BYTES, bulk: this.#rate.bulk, helloPause: this.#owner.isLoose() ? SPARSE_HELLO_PAUSE : 0 }
+    return { frame: FRAGMENT_BYTES, bulk: this.#rate.bulk, helloPause: this.#owner.isSparse() ? SPARSE_HELLO_PAUSE : 0 }
   }
 
   /** When the channel accepts bulk data again. */
@@ -149,7 +155,7 @@ export class RelayChannel implements Channel {
     this.#events.opened()
   }
 
-  pass(): void {
+  tick(): void {
     if (!this.#isFull || this.buffered() > this.#drained) return
     this.#isFull = false
     this.#events.drained()
@@ -161,7 +167,7 @@ export class RelayChannel implements Channel {
 
   send(frame: Uint8Array): boolean {
     const level = this.buffered() + frame.byteLength
-    if (level > QUEUE_BYTES || !this.#owner.carry(frame)) return false
+    if (level > QUEUE_BYTES || !this.#owner.relay(frame)) return false
     this.#level = level
     this.#levelAt = this.#owner.now()
     this.#isFull ||= level > this.#drained
@@ -183,7 +189,7 @@ export class RelayChannel implements Channel {
   finish(): void {}
 
   get #rate(): (typeof RATES)[keyof typeof RATES] {
-    if (this.#owner.isServed) return this.#owner.isInServer ? RATES.fromKeeper : RATES.toKeeper
+    if (this.#owner.involvesKeeper) return this.#owner.isInServer ? RATES.fromKeeper : RATES.toKeeper
     return this.#owner.isSlow() ? RATES.slow : RATES.carried
   }
 

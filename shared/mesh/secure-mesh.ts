@@ -8,7 +8,7 @@ import type { ListKeys } from '../wire/keys.ts'
 import { Mesh } from './mesh.ts'
 import type { MeshOptions } from './options.ts'
 import { isProven } from './tab-id.ts'
-import { Seal, sealedBy } from './encryption.ts'
+import { PeerCipher, withEncryptedSignals } from './encryption.ts'
 
 type KeyedMeshOptions = Omit<MeshOptions, 'cipher' | 'isProven'> & { readonly keys: ListKeys }
 
@@ -16,7 +16,7 @@ const PROOF_CACHE_MAX = 1_000
 
 /** Creates the mesh. It starts connecting only once it has a listener and a HELLO. */
 export function keyedMesh({ keys, ...options }: KeyedMeshOptions): Mesh {
-  const { tab, introduce: openSignaling } = options
+  const { tab, openSignaling } = options
   const proven = new Map<TabId, boolean>()
   // Cached, because the check is frequent and expensive.
   const knowsSecret = (other: TabId): boolean => {
@@ -28,7 +28,7 @@ export function keyedMesh({ keys, ...options }: KeyedMeshOptions): Mesh {
   return new Mesh({
     ...options,
     isProven: knowsSecret,
-    seal: new Seal(derive(keys.signalKey, 'pieces', 32), tab),
-    introduce: sealedBy(new Seal(keys.signalKey, tab), knowsSecret, openSignaling),
+    cipher: new PeerCipher(derive(keys.signalKey, 'pieces', 32), tab),
+    openSignaling: withEncryptedSignals(new PeerCipher(keys.signalKey, tab), knowsSecret, openSignaling),
   })
 }

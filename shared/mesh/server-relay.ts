@@ -21,7 +21,7 @@ interface ServerRelayOwner {
   now(): Millis
   signal(to: TabId, bytes: Uint8Array): void
   /** True if this tab or `tab` is a keeper (N13). */
-  isServed(tab: TabId): boolean
+  involvesKeeper(tab: TabId): boolean
   readonly isInServer: boolean
 }
 
@@ -43,12 +43,12 @@ export class ServerRelay {
     const queue = this.#queues.get(to) ?? []
     if (queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength) > QUEUE_BYTES) return false
     this.#queues.set(to, [...queue, frame.slice()])
-    this.pass()
+    this.tick()
     return true
   }
 
   /** Sends the next signal if one is due, serving the tabs round-robin. */
-  pass(): void {
+  tick(): void {
     if (this.#owner.now() >= this.#nextAt) this.#next()
   }
 
@@ -80,7 +80,7 @@ export class ServerRelay {
 
   #pauseAfter(to: TabId, { byteLength }: Uint8Array): Millis {
     if (this.#owner.isInServer) return 0
-    return this.#owner.isServed(to) ? TO_KEEPER_EVERY : Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
+    return this.#owner.involvesKeeper(to) ? TO_KEEPER_EVERY : Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
   }
 }
 

@@ -18,14 +18,14 @@ const SPARSE_MARKER = 'f1e7'
  * Generates a tab id: 20 random hexadecimal digits, the four-digit sparse marker, and a 16-digit proof derived from those and the key.
  * `random` must be 12 cryptographically random bytes.
  */
-export function mintTab(signalKey: Uint8Array, random: Uint8Array): TabId {
+export function generateTabId(signalKey: Uint8Array, random: Uint8Array): TabId {
   if (random.length !== RANDOM_BYTES) throw new Error('a tab id is made of 12 bytes')
   const digits = hex(random).slice(0, -SPARSE_MARKER.length) + SPARSE_MARKER
   return digits + proofOf(signalKey, digits)
 }
 
 /** True if the tab uses the sparse topology in a large room. */
-export const isSparing = (tab: TabId): boolean => tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
+export const supportsSparse = (tab: TabId): boolean => tab.slice(DIGITS - SPARSE_MARKER.length, DIGITS) === SPARSE_MARKER
 
 /**
  * The prefix of a keeper's id (N13). A page's id has it by chance once in four billion times, which only makes that page slower to reach.
@@ -36,9 +36,9 @@ const KEEPER = '0'.repeat(8)
 const REMOTE_KEEPER = `${KEEPER}ffff`
 
 /** Generates a tab id for a keeper. */
-export function mintKeeper(signalKey: Uint8Array, random: Uint8Array, isRemote = false): TabId {
+export function generateKeeperId(signalKey: Uint8Array, random: Uint8Array, isRemote = false): TabId {
   const prefix = isRemote ? [0, 0, 0, 0, 0xff, 0xff] : [0, 0, 0, 0, random[4]! & 0x7f]
-  return mintTab(
+  return generateTabId(
     signalKey,
     random.map((byte, k) => prefix[k] ?? byte),
   )

@@ -4,13 +4,13 @@
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import { isSparing } from './tab-id.ts'
+import { supportsSparse } from './tab-id.ts'
 
-export interface CrowdRules {
+export interface TopologyRules {
   /** A room with more other tabs than this is large. */
   readonly others: number
   /** True for a tab whose build follows these rules. Tabs of other builds keep direct links with every tab. */
-  readonly isSparing: (tab: TabId) => boolean
+  readonly supportsSparse: (tab: TabId) => boolean
 }
 
 /** The part of a `MeshPeer` that the topology needs. */
@@ -20,7 +20,7 @@ interface PeerSummary {
   readonly direct: object | null
 }
 
-export const CROWD_RULES: CrowdRules = { others: LIMITS.linkedTabs, isSparing }
+export const TOPOLOGY_RULES: TopologyRules = { others: LIMITS.linkedTabs, supportsSparse }
 
 /** The maximum number of concurrent connection attempts. Chromium allows only about 500 connections per page, including closed ones. */
 const ATTEMPTS_MAX = 16
@@ -33,7 +33,7 @@ const PAUSE: Millis = 2_000
 const EXTRA_TIMEOUT_PER_TAB: Millis = 750
 
 export class Topology {
-  readonly #rules: CrowdRules
+  readonly #rules: TopologyRules
   /** All other tabs, in the order in which they joined the room. */
   readonly #peers: ReadonlyMap<TabId, PeerSummary>
   #votes = false
@@ -43,7 +43,7 @@ export class Topology {
   /** When to connect to one more fallback tab. Infinity while this tab has a direct link. */
   #nextAt: Millis = Infinity
 
-  constructor(rules: CrowdRules, peers: ReadonlyMap<TabId, PeerSummary>) {
+  constructor(rules: TopologyRules, peers: ReadonlyMap<TabId, PeerSummary>) {
     this.#rules = rules
     this.#peers = peers
   }
@@ -61,8 +61,8 @@ export class Topology {
   }
 
   /** How much longer than in a small room to wait for `tab` before retrying or giving up (N16). */
-  slackFor(tab: TabId): Millis {
-    return this.isLoose(tab) ? this.#extraTimeout : 0
+  extraTimeoutFor(tab: TabId): Millis {
+    return this.isSparse(tab) ? this.#extraTimeout : 0
   }
 
   /** True if this tab has no direct link. */
@@ -76,13 +76,13 @@ export class Topology {
   }
 
   /** True if the room is large and `tab` makes direct links only when it needs them. */
-  isLoose(tab: TabId): boolean {
-    return this.#isLarge && this.#rules.isSparing(tab)
+  isSparse(tab: TabId): boolean {
+    return this.#isLarge && this.#rules.supportsSparse(tab)
   }
 
   /** True if this tab needs a direct link to `tab`. */
   wants(tab: TabId): boolean {
-    return !this.isLoose(tab) || this.#votes || this.#isAmongFirst(tab)
+    return !this.isSparse(tab) || this.#votes || this.#isAmongFirst(tab)
   }
 
   /** Sets whether this tab is a voter. Returns true if that changed. */
@@ -98,7 +98,7 @@ export class Topology {
   }
 
   /** Adds fallback tabs over time while this tab has no direct link. Called on every tick of the mesh. */
-  pass(now: Millis): void {
+  tick(now: Millis): void {
     if (this.linked().length > 0) {
       this.#wasLinked = true
       this.#fallbackCount = 0

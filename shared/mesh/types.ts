@@ -67,7 +67,7 @@ export interface SignalingClient {
   close(): void
 }
 
-export interface IntroducerEvents {
+export interface SignalingEvents {
   up(joined: Joined): void
   down(): void
   /** The join was refused because the room is full. The client keeps retrying. */
@@ -90,14 +90,14 @@ export type PeerPath = 'straight' | 'near' | { readonly over: TabId } | 'server'
 /** The connection to the other tabs of this browser. */
 export interface LocalChannel {
   /** Probes whether the tab `to` is in this browser. Null probes all tabs. */
-  call(to: TabId | null): void
+  probe(to: TabId | null): void
   send(to: TabId, fragment: Uint8Array): void
   close(): void
 }
 
-export interface NearEvents {
+export interface LocalChannelEvents {
   here(tab: TabId): void
   arrived(from: TabId, fragment: Uint8Array): void
 }
 
-export type Introduce = (events: IntroducerEvents) => SignalingClient
+export type OpenSignaling = (events: SignalingEvents) => SignalingClient

@@ -8,12 +8,20 @@
  * If it also loses one heartbeat in five, it takes five in a row for the chance of losing all to fall below 0.1%:
  *   the pace is 5 x 50 = 250 ms, so timeouts are drawn from 250 to 500 ms.
  */
-import type { Hearing } from './flow-control.ts'
+import type { ReplyTiming } from './flow-control.ts'
 import type { AppendEntries, RequestVoteReply } from './messages.ts'
-import { configurationOf, paced, REST_HEARTBEAT, type Beat, type Measured, type Progress, type RaftNode } from './node.ts'
-import { otherMembers, patient, thereUntil } from './silence-timeouts.ts'
+import {
+  configurationOf,
+  paced,
+  IDLE_HEARTBEAT,
+  type HeartbeatRound,
+  type ConnectionEstimate,
+  type Progress,
+  type RaftNode,
+} from './node.ts'
+import { otherMembers, scaledTimeout, aliveUntil } from './silence-timeouts.ts'
 import { nextRoundAt } from './reads.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Millis, Timing } from './types.ts'
 
 /** A timer that fires later than this means that this node itself was stalled, and replies may be waiting in its inbox. */
@@ -43,7 +51,7 @@ export function wakeAt({ role }: RaftNode): Millis {
 
 /** A leader steps down after this long without replies from a majority. Never less than the longest election timeout. */
 export function checkQuorumTime(node: RaftNode): Millis {
-  return Math.max(node.settings.checkQuorum, patient(node, node.settings.electionMax))
+  return Math.max(node.settings.checkQuorum, scaledTimeout(node, node.settings.electionMax))
 }
 
 /**
@@ -53,21 +61,21 @@ export function checkQuorumTime(node: RaftNode): Millis {
 export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: told }: Progress): Millis {
   const own = measured === null ? 0 : requiredTimeout(settings, measured)
   const ordinary = paced({ settings, pace: Math.max(pace, told, clampPace(settings, own)) }, settings.electionMax)
-  return rests ? ordinary + 2 * REST_HEARTBEAT : ordinary
+  return rests ? ordinary + 2 * IDLE_HEARTBEAT : ordinary
 }
 
 /** True if the leader had contact with the member within its silence limit. */
-export function isHeard(node: RaftNode, role: Leader, known: Progress, now: Millis): boolean {
-  return now - thereUntil(role, known) < silentAfter(node, known)
+export function isResponsive(node: RaftNode, role: Leader, known: Progress, now: Millis): boolean {
+  return now - aliveUntil(role, known) < silentAfter(node, known)
 }
 
 /** A follower adopts the adaptive timeout and idle flag from its leader's AppendEntries. */
-export function keepPace({ node }: Turn, { pace, rests }: Pick<AppendEntries, 'pace' | 'rests'>): void {
+export function adoptLeaderTiming({ node }: StepContext, { pace, rests }: Pick<AppendEntries, 'pace' | 'rests'>): void {
   node.pace = clampPace(node.settings, pace)
   node.rests = rests === true
 }
 
-export function noteCampaign({ node, moment }: Turn): void {
+export function recordCampaign({ node, moment }: StepContext): void {
   node.campaigns = [...node.campaigns.slice(1 - CAMPAIGNS_MAX), { term: node.currentTerm, since: moment.now }]
 }
 
@@ -75,7 +83,7 @@ export function noteCampaign({ node, moment }: Turn): void {
  * Raises the adaptive timeout to the round trip of a vote request, even one from a past election, so that the next election waits long
  * enough.
  */
-export function hearVoter(turn: Turn, { preVote, asked }: RequestVoteReply): void {
+export function handleVoteLatency(turn: StepContext, { preVote, asked }: RequestVoteReply): void {
   const { node, moment } = turn
   const campaign = preVote ? undefined : node.campaigns.find(({ term }) => term === asked)
   if (campaign === undefined || node.role.name === 'leader' || isLate(turn)) return
@@ -86,13 +94,13 @@ export function hearVoter(turn: Turn, { preVote, asked }: RequestVoteReply): voi
  * Lower bound of the adaptive timeout for this cluster size. Up to forty members, the leader sends sixty heartbeats per second in total
  * (E31).
  */
-export function leastPace(node: RaftNode): Millis {
+export function minPace(node: RaftNode): Millis {
   const others = otherMembers(node)
   return clampPace(node.settings, others < MANY_MEMBERS ? 0 : others * node.settings.heartbeat)
 }
 
 /** Updates a member's round-trip and loss estimates from its reply to a message sent at `sentAt`. */
-export function measure(turn: Turn, known: Progress, sentAt: Millis): Measured | null {
+export function measure(turn: StepContext, known: Progress, sentAt: Millis): ConnectionEstimate | null {
   const { node, moment } = turn
   const { measured } = known
   // Skip the sample if the reply may have waited in this node's inbox, or if a newer message was already measured.
@@ -111,25 +119,31 @@ export function measure(turn: Turn, known: Progress, sentAt: Millis): Measured |
 }
 
 /** When the current reply is being processed, for flow-control.ts. */
-export function hearing(turn: Turn): Hearing {
+export function replyTiming(turn: StepContext): ReplyTiming {
   return { now: turn.moment.now, isLate: isLate(turn) }
 }
 
 /** Adapts the election timeout to the slowest responsive voter, or to the leader's own stalls if they recur. */
-export function setPace({ node, moment }: Turn): void {
-  const needed = Math.max(...voterMeasurements(node, moment.now).map((connection) => requiredTimeout(node.settings, connection)), toleratedStall(node))
+export function setPace({ node, moment }: StepContext): void {
+  const needed = Math.max(
+    ...voterMeasurements(node, moment.now).map((connection) => requiredTimeout(node.settings, connection)),
+    toleratedStall(node),
+  )
   const narrower = node.pace - Math.ceil(Math.max(node.pace - needed, 0) * NARROWING)
-  node.pace = clampPace(node.settings, Math.max(needed, narrower, leastPace(node)))
+  node.pace = clampPace(node.settings, Math.max(needed, narrower, minPace(node)))
 }
 
 /** The time until the next heartbeat. Enough heartbeats fit into the shortest election timeout in use that losing all of them is rare. */
-export function heartbeatInterval({ node, moment }: Turn, { progress }: Leader): Millis {
+export function heartbeatInterval({ node, moment }: StepContext, { progress }: Leader): Millis {
   const least = Math.min(node.pace, ...[...progress.values()].map(({ pace }) => pace))
-  const count = Math.max(...voterMeasurements(node, moment.now).map((connection) => beatsNeeded(node.settings, connection)), beatsAtLeast(node.settings))
-  return Math.max(node.settings.heartbeat, Math.max(least, leastPace(node)) / count)
+  const count = Math.max(
+    ...voterMeasurements(node, moment.now).map((connection) => beatsNeeded(node.settings, connection)),
+    beatsAtLeast(node.settings),
+  )
+  return Math.max(node.settings.heartbeat, Math.max(least, minPace(node)) / count)
 }
 
-export function noteBeat({ beats, heartbeatDue }: Leader, now: Millis): readonly Beat[] {
+export function recordHeartbeat({ beats, heartbeatDue }: Leader, now: Millis): readonly HeartbeatRound[] {
   const stalled = now - heartbeatDue > LATE_MS ? now - (beats.at(-1)?.sentAt ?? now) : 0
   return [...beats.slice(1 - BEATS_MAX), { sentAt: now, stalled }]
 }
@@ -139,7 +153,7 @@ export function noteBeat({ beats, heartbeatDue }: Leader, now: Millis): readonly
  * during the gap.
  */
 export function asksSince({ rests }: RaftNode, { beats, asksSince: since, rest }: Leader, now: Millis): Millis {
-  const gap = GAP_MS + (rests || rest.endedAt === now ? REST_HEARTBEAT : 0)
+  const gap = GAP_MS + (rests || rest.endedAt === now ? IDLE_HEARTBEAT : 0)
   return now - (beats.at(-1)?.sentAt ?? now) > gap ? now : since
 }
 
@@ -154,7 +168,7 @@ function toleratedStall({ role }: RaftNode): Millis {
 }
 
 /** True if this step runs later than scheduled, so its inputs may have been queued. */
-function isLate({ before, moment }: Turn): boolean {
+function isLate({ before, moment }: StepContext): boolean {
   return moment.now - wakeAt(before) > LATE_MS
 }
 
@@ -166,19 +180,19 @@ function lostBetween(node: RaftNode, known: Progress, next: Millis): number {
 }
 
 /** Connection measurements of the responsive voters. Silent voters are excluded so that they do not slow down the rest. */
-function voterMeasurements(node: RaftNode, now: Millis): readonly Measured[] {
+function voterMeasurements(node: RaftNode, now: Millis): readonly ConnectionEstimate[] {
   const { role } = node
   if (role.name !== 'leader') return []
   const heardSince = now - checkQuorumTime(node)
   const known = configurationOf(node).voters.map((voter) => role.progress.get(voter.node))
-  return known.flatMap((one) => (one === undefined || one.measured === null || thereUntil(role, one) < heardSince ? [] : [one.measured]))
+  return known.flatMap((one) => (one === undefined || one.measured === null || aliveUntil(role, one) < heardSince ? [] : [one.measured]))
 }
 
-function requiredTimeout(settings: Timing, connection: Measured): Millis {
+function requiredTimeout(settings: Timing, connection: ConnectionEstimate): Millis {
   return Math.max(connection.roundTrip + 4 * connection.variation, beatsNeeded(settings, connection) * settings.heartbeat)
 }
 
-function beatsNeeded(settings: Timing, { loss }: Measured): number {
+function beatsNeeded(settings: Timing, { loss }: ConnectionEstimate): number {
   return Math.max(Math.ceil(Math.log(ALL_LOST_PROBABILITY) / Math.log(loss)), beatsAtLeast(settings))
 }
 

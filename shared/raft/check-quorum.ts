@@ -5,11 +5,11 @@ import type { RaftNode } from './node.ts'
 import { checkQuorumTime, LATE_MS } from './adaptive-timeout.ts'
 import { quorumIndex } from './quorum.ts'
 import { becomeFollower } from './step-context.ts'
-import type { Turn } from './step-context.ts'
+import type { StepContext } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** Without this, a leader that can send but not receive would keep its followers from electing another. */
-export function stepDownIfUnanswered(turn: Turn): void {
+export function stepDownIfUnanswered(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node
   if (role.name !== 'leader' || moment.now < role.deadline) return

@@ -1,16 +1,16 @@
 /** Leader election (5.2, 5.4.1), pre-vote and stickiness (dissertation 4.2.3, 9.6). */
 import { newFlow } from './flow-control.ts'
 import type { RequestVote, RequestVoteReply, VoteReason } from './messages.ts'
-import { configurationOf, mayCampaign, paced, NO_READS, NO_REST, type Progress, type RaftNode, type Settings } from './node.ts'
-import { checkQuorumTime, hearVoter, LATE_MS, noteCampaign } from './adaptive-timeout.ts'
+import { configurationOf, mayCampaign, paced, NO_READS, NOT_IDLE, type Progress, type RaftNode, type Settings } from './node.ts'
+import { checkQuorumTime, handleVoteLatency, LATE_MS, recordCampaign } from './adaptive-timeout.ts'
 import { isQuorum } from './quorum.ts'
-import { rouse } from './idle.ts'
+import { leaveIdle } from './idle.ts'
 import { appendAsLeader, becomeFollower, freshDeadline, others, send, sendWhenDurable } from './step-context.ts'
-import type { Turn } from './step-context.ts'
+import type { StepContext } from './step-context.ts'
 import type { Index, Millis, NodeId, Term } from './types.ts'
 
 /** When the election timeout expires a follower becomes a candidate (5.2). With pre-vote it first asks whether it could win (9.6). */
-export function campaignIfDue(turn: Turn): void {
+export function campaignIfDue(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node
   if (role.name === 'leader' || moment.now < role.deadline) return
@@ -19,7 +19,7 @@ export function campaignIfDue(turn: Turn): void {
     return
   }
   // Leave idle mode first: other members may need the leader too, and one normal timeout shows whether it is alive.
-  if (node.rests) return rouse(turn)
+  if (node.rests) return leaveIdle(turn)
   if (!mayCampaign(node)) return forgetLeader(turn)
   // The reason `leader-gone` bypasses leader stickiness for one election only; the next one uses `timeout`.
   const reason = role.name === 'follower' ? role.reason : 'timeout'
@@ -28,19 +28,19 @@ export function campaignIfDue(turn: Turn): void {
 }
 
 /** Increments the term, votes for this node, and requests votes once the term and vote are durable (5.2). */
-export function campaignNow(turn: Turn, reason: VoteReason): void {
+export function campaignNow(turn: StepContext, reason: VoteReason): void {
   const { node } = turn
   if (!mayCampaign(node) || node.role.name === 'leader') return
   node.rests = false
   node.currentTerm++
   node.votedFor = node.id
-  noteCampaign(turn)
+  recordCampaign(turn)
   node.role = { name: 'candidate', granted: new Set(), deadline: freshDeadline(turn), graced: false }
   for (const to of others(turn)) sendWhenDurable(turn, { ...request(turn, to, node.currentTerm), preVote: false, reason, from: node.id })
 }
 
 /** Bars this node from leading. A leader or candidate becomes a follower. */
-export function abstain(turn: Turn): void {
+export function abstain(turn: StepContext): void {
   const { node } = turn
   node.abstains = true
   if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)
@@ -50,17 +50,17 @@ export function abstain(turn: Turn): void {
  * Restarts a candidate's election timeout once its own vote is durable. Its requests are only sent then, so a slow disk would otherwise use
  * up the timeout.
  */
-export function giveTimeToWin(turn: Turn): void {
+export function restartCandidateTimeout(turn: StepContext): void {
   const { role, saves, currentTerm, id } = turn.node
   const isDurable = saves.durable.term === currentTerm && saves.durable.votedFor === id
   if (role.name === 'candidate' && isDurable) turn.node.role = { ...role, deadline: freshDeadline(turn) }
 }
 
 /** Receiver of RequestVote (Figure 2) and of its pre-vote form. */
-export function answerVote(turn: Turn, asked: RequestVote): void {
+export function handleRequestVote(turn: StepContext, asked: RequestVote): void {
   const { node } = turn
   // A vote request means that the sender has no contact with a leader, which may be idle like this node.
-  rouse(turn, true)
+  leaveIdle(turn, true)
   if (isSticky(turn, asked)) {
     if (asked.preVote) reply(turn, asked, false)
     return
@@ -82,7 +82,7 @@ export function answerVote(turn: Turn, asked: RequestVote): void {
  * Delays this node's own election by one heartbeat, once per timeout, because the requester could win (E27). If both are in pre-vote, the
  * one with the longer log continues; with equal logs, the one with the lower id. This reduces split votes.
  */
-function deferToCandidate(turn: Turn, asked: RequestVote): void {
+function deferToCandidate(turn: StepContext, asked: RequestVote): void {
   const { node, moment } = turn
   const isEven = asked.lastLogTerm === node.log.lastTerm && asked.lastLogIndex === node.log.lastIndex
   if (node.role.name === 'pre-candidate' && (!isEven || asked.from < node.id)) becomeFollower(turn, node.currentTerm, null)
@@ -92,9 +92,9 @@ function deferToCandidate(turn: Turn, asked: RequestVote): void {
 }
 
 /** Handles a vote reply. Replies from earlier rounds are ignored (E11). */
-export function countVote(turn: Turn, answer: RequestVoteReply): void {
+export function handleVoteReply(turn: StepContext, answer: RequestVoteReply): void {
   const { node } = turn
-  hearVoter(turn, answer)
+  handleVoteLatency(turn, answer)
   if (answer.term > node.currentTerm && !(answer.preVote && answer.granted)) {
     becomeFollower(turn, answer.term, null)
     return
@@ -112,7 +112,7 @@ export function countVote(turn: Turn, answer: RequestVoteReply): void {
 }
 
 /** True once a majority of the current voters granted their vote. The candidate's own vote counts only when it is durable (S4). */
-export function hasWon({ node }: Turn): boolean {
+export function hasWon({ node }: StepContext): boolean {
   const { role, currentTerm, id, saves } = node
   if (role.name !== 'candidate') return false
   const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id
@@ -123,7 +123,7 @@ export function hasWon({ node }: Turn): boolean {
  * A new leader does not know the others' logs yet. It appends an entry of its own term, because only such an entry can be committed
  * (5.4.2, 8).
  */
-export function becomeLeader(turn: Turn): void {
+export function becomeLeader(turn: StepContext): void {
   const { node, moment } = turn
   const next = node.log.lastIndex + 1
   const progress = new Map(others(turn).map((member) => [member, newProgress(node.settings, next, moment.now)]))
@@ -137,7 +137,7 @@ export function becomeLeader(turn: Turn): void {
     stampedAt: moment.now,
     transfer: null,
     reads: NO_READS,
-    rest: NO_REST,
+    rest: NOT_IDLE,
     deadline,
     graced: false,
   }
@@ -169,7 +169,7 @@ export function isUpToDate(
   return candidate.lastLogIndex >= log.lastIndex
 }
 
-function startPreVote(turn: Turn, reason: VoteReason): void {
+function startPreVote(turn: StepContext, reason: VoteReason): void {
   const { node } = turn
   node.role = { name: 'pre-candidate', granted: new Set(), reason, deadline: freshDeadline(turn), graced: false }
   if (couldWin(node, new Set())) return campaignNow(turn, reason)
@@ -181,13 +181,13 @@ function couldWin(node: RaftNode, granted: ReadonlySet<NodeId>): boolean {
 }
 
 /** On an election timeout, a node that may not campaign (a learner or a removed node) only forgets its leader. */
-function forgetLeader(turn: Turn): void {
+function forgetLeader(turn: StepContext): void {
   becomeFollower(turn, turn.node.currentTerm, null)
   turn.node.role = { ...turn.node.role, deadline: freshDeadline(turn), graced: false }
 }
 
 /** Leader stickiness: a node in recent contact with its leader refuses to vote, unless the leader is leaving (dissertation 4.2.3). */
-function isSticky({ node, moment }: Turn, asked: RequestVote): boolean {
+function isSticky({ node, moment }: StepContext, asked: RequestVote): boolean {
   if (asked.term < node.currentTerm || !node.settings.preVote) return false
   // A leader refuses pre-votes but not real requests: those mean that a majority granted the pre-vote and so has lost contact with it.
   if (node.role.name === 'leader') return asked.preVote
@@ -204,12 +204,12 @@ function mayGrant(node: RaftNode, asked: RequestVote): boolean {
   return (node.votedFor === null && node.role.name !== 'leader') || node.votedFor === asked.from
 }
 
-function request(turn: Turn, to: NodeId, term: Term): Omit<RequestVote, 'from' | 'preVote' | 'reason'> {
+function request(turn: StepContext, to: NodeId, term: Term): Omit<RequestVote, 'from' | 'preVote' | 'reason'> {
   const { log } = turn.node
   return { type: 'RequestVote', to, term, lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm }
 }
 
-function reply(turn: Turn, asked: RequestVote, granted: boolean): void {
+function reply(turn: StepContext, asked: RequestVote, granted: boolean): void {
   const { id: from, currentTerm: term } = turn.node
   const answer = { type: 'RequestVoteReply', to: asked.from, term, asked: asked.term, granted, preVote: asked.preVote, from } as const
   if (asked.preVote) send(turn, answer)

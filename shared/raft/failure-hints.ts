@@ -2,10 +2,10 @@
  * Failure hints: the lock of a tab on this machine was released, or the signaling server lost its connection to a tab. Hints only shorten
  * timeouts. The election rules still apply, so a wrong hint costs at most one election (E25, E26).
  */
-import { successorWaits } from './farewell.ts'
+import { successorDelay } from './farewell.ts'
 import { configurationOf, paced } from './node.ts'
-import { rouse } from './idle.ts'
-import type { Turn } from './step-context.ts'
+import { leaveIdle } from './idle.ts'
+import type { StepContext } from './step-context.ts'
 import type { NodeId } from './types.ts'
 
 export interface Gone {
@@ -21,16 +21,16 @@ const MISSED_HEARTBEATS = 2
  * A follower whose leader is reported gone starts an election soon, unless a message from the leader arrives first. All followers get the
  * hint at about the same time, so their timeouts are staggered in configuration order.
  */
-export function hearGone(turn: Turn, { nodes, isCertain }: Gone): void {
+export function handleGone(turn: StepContext, { nodes, isCertain }: Gone): void {
   const { node, moment } = turn
   if (node.role.name !== 'follower' || node.role.leader === null || !nodes.includes(node.role.leader)) return
   // Leave idle mode first: an idle leader has not missed any heartbeat yet.
-  rouse(turn)
+  leaveIdle(turn)
   const { role } = node
   const from = isCertain ? moment.now : Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS * paced(node, node.settings.heartbeat))
   const stay = configurationOf(node).voters.filter((voter) => !nodes.includes(voter.node))
   const place = stay.findIndex((voter) => voter.node === node.id)
-  const deadline = Math.min(role.deadline, from + successorWaits(node, place))
+  const deadline = Math.min(role.deadline, from + successorDelay(node, place))
   const believed = isCertain ? { leader: null, heardAt: -Infinity } : role
   node.role = { ...role, leader: believed.leader, heardAt: believed.heardAt, reason: 'leader-gone', deadline }
 }

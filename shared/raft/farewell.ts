@@ -2,15 +2,15 @@
  * Graceful shutdown (L4 to L10). A closing tab hands over leadership and may remove its own node. After that, it is treated like a crashed
  * node.
  */
-import { answerAppend, matchesOf } from './replication.ts'
+import { handleAppendEntries, matchesOf } from './replication.ts'
 import { campaignNow } from './election.ts'
 import type { AppendEntries, Farewell } from './messages.ts'
-import { configurationOf, isChangeInFlight, leaderOf, paced, REST_HEARTBEAT, type RaftNode } from './node.ts'
+import { configurationOf, isChangeInFlight, leaderOf, paced, IDLE_HEARTBEAT, type RaftNode } from './node.ts'
 import { isQuorum, membersOf, without } from './quorum.ts'
-import { thereUntil } from './silence-timeouts.ts'
-import { leastPace } from './adaptive-timeout.ts'
-import { rouse } from './idle.ts'
-import type { Leader, Turn } from './step-context.ts'
+import { aliveUntil } from './silence-timeouts.ts'
+import { minPace } from './adaptive-timeout.ts'
+import { leaveIdle } from './idle.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Entry, Millis, Moment, NodeId } from './types.ts'
 
 /** Each successor campaigns this much later than the one before it, so that usually only the first has to. */
@@ -48,32 +48,32 @@ export function farewells(node: RaftNode, leaving: readonly Leaver[], moment: Mo
  * If the farewell covers the leader, the follower forgets that leader and campaigns according to its rank among the successors. This is
  * only a hint: the election rules still apply.
  */
-export function hearFarewell(turn: Turn, farewell: Farewell): void {
+export function handleFarewell(turn: StepContext, farewell: Farewell): void {
   const { node, moment } = turn
-  if (farewell.append !== null) answerAppend(turn, farewell.append)
+  if (farewell.append !== null) handleAppendEntries(turn, farewell.append)
   if (farewell.term < node.currentTerm || node.role.name === 'leader') return
   const leader = leaderOf(node)
   if (leader === null || !farewell.nodes.some((leaver) => leaver.node === leader)) return
-  rouse(turn)
+  leaveIdle(turn)
   const place = farewell.successors.indexOf(node.id)
   const { role } = node
   if (role.name !== 'follower') return
   node.role = { ...role, leader: null, heardAt: -Infinity, reason: 'leader-gone' }
   if (place === 0) campaignNow(turn, 'transfer')
-  else if (place > 0) node.role = { ...node.role, deadline: moment.now + successorWaits(node, place) }
+  else if (place > 0) node.role = { ...node.role, deadline: moment.now + successorDelay(node, place) }
 }
 
 /** The election delay for the successor of rank `place` (0 is first). An unranked node gets 0, but may not campaign anyway. */
-export function successorWaits(node: RaftNode, place: number): Millis {
+export function successorDelay(node: RaftNode, place: number): Millis {
   return Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)
 }
 
 /** The remaining voters that replied recently, longest log first. */
 function successorsOf(node: RaftNode, role: Leader, isLeaving: (id: NodeId) => boolean, { now }: Moment): NodeId[] {
-  const heardSince = now - Math.max(REACHABLE_MS, leastPace(node)) - (node.rests ? REST_HEARTBEAT : 0)
+  const heardSince = now - Math.max(REACHABLE_MS, minPace(node)) - (node.rests ? IDLE_HEARTBEAT : 0)
   return configurationOf(node)
     .voters.map((voter) => ({ id: voter.node, known: role.progress.get(voter.node) }))
-    .filter(({ id, known }) => !isLeaving(id) && known !== undefined && thereUntil(role, known) > heardSince)
+    .filter(({ id, known }) => !isLeaving(id) && known !== undefined && aliveUntil(role, known) > heardSince)
     .sort((a, b) => b.known!.matchIndex - a.known!.matchIndex)
     .map(({ id }) => id)
 }

@@ -56,7 +56,7 @@ interface Arrival {
 type FlowSettings = FlowLimits & Pick<Timing, 'heartbeat'>
 
 /** When an answer was processed. */
-export interface Hearing {
+export interface ReplyTiming {
   readonly now: Millis
   /** This node's timers were late, so the answer may have waited in its inbox. */
   readonly isLate: boolean
@@ -107,23 +107,28 @@ export function mayStillArrive({ underWay, leastTook }: Flow, index: Index, now:
 }
 
 /** Drops the record of in-flight messages, which may have been lost. */
-export function forget(flow: Flow): Flow {
+export function clearInFlight(flow: Flow): Flow {
   return { ...flow, underWay: [] }
 }
 
 /** Frees the in-flight messages up to `matchIndex` and adjusts the window. */
-export function acked(flow: Flow, matchIndex: Index, hearing: Hearing, settings: FlowSettings): Flow {
+export function acked(flow: Flow, matchIndex: Index, hearing: ReplyTiming, settings: FlowSettings): Flow {
   const { underWay } = flow
   const newest = underWay.findLastIndex(({ last }) => last <= matchIndex)
   if (newest === -1) return flow
   const left = { ...flow, underWay: underWay.slice(newest + 1) }
   const total = bytesUnderWay(flow)
   const { sentAt } = underWay[newest]!
-  return arrived(left, { bytes: total - bytesUnderWay(left), bytesUnderWay: total, sentAt }, hearing, settings)
+  return adjustWindow(left, { bytes: total - bytesUnderWay(left), bytesUnderWay: total, sentAt }, hearing, settings)
 }
 
 /** Adjusts the window to the time that an answer took. */
-export function arrived(flow: Flow, { bytes, bytesUnderWay, sentAt }: Arrival, { now, isLate }: Hearing, settings: FlowSettings): Flow {
+export function adjustWindow(
+  flow: Flow,
+  { bytes, bytesUnderWay, sentAt }: Arrival,
+  { now, isLate }: ReplyTiming,
+  settings: FlowSettings,
+): Flow {
   if (isLate) return flow
   const { windowMin, heartbeat } = settings
   const took = now - sentAt

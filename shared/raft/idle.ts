@@ -6,25 +6,25 @@
  * depend on idle mode. It is a flag separate from `pace`, because members need the measured timeout as soon as they wake; protocol 6
  * carries both.
  */
-import { leaderOf, mayCampaign, paced, NO_REST, REST_HEARTBEAT, type Progress, type RaftNode } from './node.ts'
+import { leaderOf, mayCampaign, paced, NOT_IDLE, IDLE_HEARTBEAT, type Progress, type RaftNode } from './node.ts'
 import { checkQuorumTime } from './adaptive-timeout.ts'
 import { becomeFollower, freshDeadline } from './step-context.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** Enters idle mode. A leader does so only if it has no pending work, and announces it in an immediate heartbeat. */
-export function beginRest(turn: Turn): void {
+export function enterIdle(turn: StepContext): void {
   const { node, moment } = turn
   const { role } = node
   if (node.rests) return
   if (role.name !== 'leader') return enterIdleWithoutLeader(turn)
   if (isBusy(node, role, moment.now)) return
   node.rests = true
-  node.role = { ...role, heartbeatDue: moment.now, rest: NO_REST, deadline: moment.now + checkQuorumTime(node), graced: false }
+  node.role = { ...role, heartbeatDue: moment.now, rest: NOT_IDLE, deadline: moment.now + checkQuorumTime(node), graced: false }
 }
 
 /** A leaderless node goes idle only after it has requested pre-votes. Replies that arrive later still count. */
-function enterIdleWithoutLeader(turn: Turn): void {
+function enterIdleWithoutLeader(turn: StepContext): void {
   const { before, node } = turn
   const { role } = node
   const hasAsked = role.name === 'pre-candidate' || (role.name === 'follower' && !mayCampaign(node))
@@ -37,7 +37,7 @@ function enterIdleWithoutLeader(turn: Turn): void {
  * Leaves idle mode and restores normal deadlines. Peers that were alive while idle count as contacted just now, except for the leader if
  * `isMissed` says that another node has lost contact with it.
  */
-export function rouse(turn: Turn, isMissed = false): void {
+export function leaveIdle(turn: StepContext, isMissed = false): void {
   const { node, moment } = turn
   const { now } = moment
   if (!node.rests) return
@@ -54,7 +54,7 @@ export function rouse(turn: Turn, isMissed = false): void {
   }
   if (role.name !== 'leader') return
   // Members may not have had time to answer the last idle heartbeat, so the previous one counts too.
-  const answered = now - REST_HEARTBEAT - paced(node, node.settings.electionMax)
+  const answered = now - IDLE_HEARTBEAT - paced(node, node.settings.electionMax)
   node.role = {
     ...role,
     heartbeatDue: now,
@@ -65,9 +65,9 @@ export function rouse(turn: Turn, isMissed = false): void {
 }
 
 /** Takes the leader out of idle mode if it has pending work. */
-export function rouseIfBusy(turn: Turn): void {
+export function leaveIdleIfBusy(turn: StepContext): void {
   const { node, moment } = turn
-  if (node.rests && node.role.name === 'leader' && isBusy(node, node.role, moment.now)) rouse(turn)
+  if (node.rests && node.role.name === 'leader' && isBusy(node, node.role, moment.now)) leaveIdle(turn)
 }
 
 /**

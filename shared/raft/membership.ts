@@ -6,14 +6,14 @@ import type { Progress, RaftNode } from './node.ts'
 import { newProgress } from './election.ts'
 import { isMember, isVoter, majorityOf, membersOf } from './quorum.ts'
 import { appendAsLeader, becomeFollower, setProgress } from './step-context.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Configuration, Index, NodeId } from './types.ts'
 
 /** How long a leader keeps replicating to a removed node, so that the node learns of its removal. */
 const DEPARTING_MS = 5_000
 
 /** Appends a configuration, which takes effect immediately. Does nothing if `isChangeAllowed` refuses it. */
-export function changeConfiguration(turn: Turn, at: Index, configuration: Configuration): void {
+export function changeConfiguration(turn: StepContext, at: Index, configuration: Configuration): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader' || !isChangeAllowed(turn, at, configuration)) return
   appendAsLeader(turn, [{ type: 'configuration', configuration }])
@@ -33,7 +33,7 @@ export function changeConfiguration(turn: Turn, at: Index, configuration: Config
 }
 
 /** Stops replicating to removed nodes that know of their removal, or after `DEPARTING_MS`. */
-export function letGoOfDeparted(turn: Turn): void {
+export function dropDeparted(turn: StepContext): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader') return
   const gone = [...node.role.progress].filter(([, { departing }]) => departing !== null && moment.now >= departing.until)
@@ -44,7 +44,7 @@ export function letGoOfDeparted(turn: Turn): void {
 }
 
 /** A leader that removed itself leads until the removal is committed, without counting itself, and then steps down (dissertation 4.2.2). */
-export function stepDownIfRemoved(turn: Turn): void {
+export function stepDownIfRemoved(turn: StepContext): void {
   const { node } = turn
   if (node.role.name !== 'leader' || isChangeInFlight(node) || isVoter(configurationOf(node), node.id)) return
   becomeFollower(turn, node.currentTerm, null)
@@ -71,7 +71,7 @@ export function isInEveryMajority({ id, configurations, commitIndex }: RaftNode)
  * Rules M3 to M8, M12 and M13. A leader that is in every majority may remove a voter while the previous change is still uncommitted,
  * because that change may be waiting for this very voter.
  */
-function isChangeAllowed({ node }: Turn, at: Index, next: Configuration): boolean {
+function isChangeAllowed({ node }: StepContext, at: Index, next: Configuration): boolean {
   const inForce = configurationOf(node)
   const added = next.voters.filter((member) => !isVoter(inForce, member.node))
   const removed = inForce.voters.filter((member) => !isVoter(next, member.node))

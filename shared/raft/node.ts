@@ -26,7 +26,7 @@ export interface Settings extends Timing, FlowLimits {
 }
 
 /** A snapshot that is being sent to a member, chunk by chunk. */
-export interface Sending {
+export interface OutgoingSnapshot {
   readonly snapshot: Snapshot
   /** How many bytes of the snapshot the member has. */
   readonly offset: number
@@ -38,7 +38,7 @@ export interface Sending {
 }
 
 /** A snapshot that is being received. If another one begins, this one is dropped: chunks of two snapshots are never mixed. */
-export interface Gathering {
+export interface IncomingSnapshot {
   /** The term of the leader that is sending the snapshot. */
   readonly inTerm: Term
   readonly index: Index
@@ -74,9 +74,9 @@ export interface Progress {
   /** Removed by the entry at `index`. The leader stops sending once the member knows that to be committed, or at `until`. */
   readonly departing: { readonly index: Index; readonly until: Millis } | null
   /** Null unless the member needs entries that the leader's log no longer has. */
-  readonly sending: Sending | null
+  readonly sending: OutgoingSnapshot | null
   /** Null until the member has answered. */
-  readonly measured: Measured | null
+  readonly measured: ConnectionEstimate | null
   /** The minimum election timeout that the member last reported. */
   readonly pace: Millis
   /** The member's last reply reported idle mode. */
@@ -84,7 +84,7 @@ export interface Progress {
 }
 
 /** Estimates for the connection to a member, from its replies: round-trip time as in TCP (RFC 6298), and loss rate. */
-export interface Measured {
+export interface ConnectionEstimate {
   /** Smoothed round trip, and its variation. */
   readonly roundTrip: Millis
   readonly variation: Millis
@@ -125,18 +125,18 @@ export type Role =
       readonly progress: ReadonlyMap<NodeId, Progress>
       readonly heartbeatDue: Millis
       /** The last rounds of heartbeats, oldest first. */
-      readonly beats: readonly Beat[]
+      readonly beats: readonly HeartbeatRound[]
       /** Since when heartbeats have been sent without a long gap. A member's silence is counted only from this time. */
       readonly asksSince: Millis
       /** The leader's clock when it last gave an entry its log time. */
       readonly stampedAt: Millis
       readonly transfer: Transfer | null
       readonly reads: OpenReads
-      readonly rest: Rest
+      readonly rest: LeaderIdleState
     } & ElectionTimer)
 
 /** What will be durable once this save is done. */
-export interface Issued {
+export interface IssuedSave {
   readonly number: SaveNumber
   readonly term: Term
   readonly votedFor: NodeId | null
@@ -152,7 +152,7 @@ export interface Saves {
     readonly log: Log
     readonly snapshot: Snapshot | null
   }
-  readonly inFlight: Issued | null
+  readonly inFlight: IssuedSave | null
   /** What is certainly durable. */
   readonly durable: { readonly term: Term; readonly votedFor: NodeId | null; readonly lastIndex: Index }
 }
@@ -165,7 +165,7 @@ export interface RaftNode {
   readonly log: Log
   /** The newest snapshot taken or installed here. It covers at least the entries that are gone from the log. */
   readonly snapshot: Snapshot | null
-  readonly gathering: Gathering | null
+  readonly gathering: IncomingSnapshot | null
   readonly commitIndex: Index
   /** The last index given to the state machine to apply. */
   readonly handedOut: Index
@@ -306,13 +306,13 @@ export function configurationsIn(entries: readonly Entry[], snapshot: Snapshot |
 // Leader state for heartbeats, reads and idle mode.
 
 /** A round of heartbeats. */
-export interface Beat {
+export interface HeartbeatRound {
   readonly sentAt: Millis
   /** The gap since the previous round if the leader's timer fired late, otherwise 0. */
   readonly stalled: Millis
 }
 
-export interface AskedRead {
+export interface PendingRaftRead {
   readonly node: NodeId
   readonly id: ReadId
 }
@@ -322,7 +322,7 @@ export interface Round {
   /** Messages with this send time or later were sent after the round's reads arrived. */
   readonly sentAt: Millis
   readonly confirmedBy: ReadonlySet<NodeId>
-  readonly reads: readonly AskedRead[]
+  readonly reads: readonly PendingRaftRead[]
 }
 
 /** The linearizable reads that a leader has to answer. */
@@ -330,14 +330,14 @@ export interface OpenReads {
   /** When the leader last sent AppendEntries, by its own clock. */
   readonly sentAt: Millis
   /** Reads that arrived after the current round began. They wait for the next one. */
-  readonly gathering: readonly AskedRead[]
+  readonly gathering: readonly PendingRaftRead[]
   readonly round: Round | null
 }
 
 export const NO_READS: OpenReads = { sentAt: -Infinity, gathering: [], round: null }
 
 /** The leader's idle-mode state. */
-export interface Rest {
+export interface LeaderIdleState {
   /** When the next heartbeat to idle members is due. */
   readonly due: Millis
   /** For the last idle period: a member that acknowledged a message sent at or after `answered` counts as alive until `endedAt`. */
@@ -345,7 +345,7 @@ export interface Rest {
   readonly endedAt: Millis
 }
 
-export const NO_REST: Rest = { due: -Infinity, answered: Infinity, endedAt: -Infinity }
+export const NOT_IDLE: LeaderIdleState = { due: -Infinity, answered: Infinity, endedAt: -Infinity }
 
 /** The heartbeat interval for idle members. */
-export const REST_HEARTBEAT: Millis = 5_000
+export const IDLE_HEARTBEAT: Millis = 5_000

@@ -1,6 +1,6 @@
 /** What to save is computed by comparing the node with the last save, so that no rule can forget to persist something (S1). */
 import { assert } from '../assert.ts'
-import type { Turn } from './step-context.ts'
+import type { StepContext } from './step-context.ts'
 import type { Compaction, Entry, Index, NodeId, SaveNumber, Term } from './types.ts'
 
 export interface Save {
@@ -17,7 +17,7 @@ export interface Save {
 }
 
 /** True if term, vote or log differ from the newest save issued. */
-function hasUnsavedChanges({ node }: Turn): boolean {
+function hasUnsavedChanges({ node }: StepContext): boolean {
   const { issued } = node.saves
   return node.currentTerm !== issued.term || node.votedFor !== issued.votedFor || node.log !== issued.log
 }
@@ -26,14 +26,14 @@ function hasUnsavedChanges({ node }: Turn): boolean {
  * The number of the save that will make the node's current state durable, or null if it already is. A duplicate AppendEntries or
  * RequestVote changes nothing, but its reply must still wait for a save in flight.
  */
-export function waitsFor(turn: Turn): SaveNumber | null {
+export function requiredSave(turn: StepContext): SaveNumber | null {
   const { issued, inFlight } = turn.node.saves
   if (hasUnsavedChanges(turn)) return issued.number + 1
   return inFlight?.number ?? null
 }
 
 /** Issues a save if none is in flight. Otherwise the changes wait and go together into the next one (group commit). */
-export function saveOwed(turn: Turn): Save | null {
+export function issueSave(turn: StepContext): Save | null {
   const { node } = turn
   const { issued, inFlight, durable } = node.saves
   if (inFlight !== null || !hasUnsavedChanges(turn)) return null
@@ -51,7 +51,7 @@ export function saveOwed(turn: Turn): Save | null {
 }
 
 /** Records what save `number` made durable. Later changes are not covered by it. */
-export function saveDone({ node }: Turn, number: SaveNumber): void {
+export function saveDone({ node }: StepContext, number: SaveNumber): void {
   const { inFlight } = node.saves
   assert(inFlight?.number === number, 'saves finish in order, each once')
   const { term, votedFor, lastIndex } = inFlight
@@ -62,7 +62,7 @@ export function saveDone({ node }: Turn, number: SaveNumber): void {
  * Marks truncated entries as not durable, even if a save in flight contains them: an entry with the same index and term may be appended
  * again (Figure 8).
  */
-export function forgetDurable({ node }: Turn, lastIndex: Index): void {
+export function forgetDurable({ node }: StepContext, lastIndex: Index): void {
   const { inFlight, durable } = node.saves
   node.saves = {
     ...node.saves,

@@ -3,14 +3,14 @@ import type { Propose, RefusalReason } from './messages.ts'
 import { leaderOf } from './node.ts'
 import type { RaftNode } from './node.ts'
 import { appendAsLeader, send } from './step-context.ts'
-import type { Turn } from './step-context.ts'
+import type { StepContext } from './step-context.ts'
 import type { Command, Mark } from './types.ts'
 
 /**
  * Handles commands from local clients. A leader appends them and a follower forwards them to its leader. Without a known leader they are
  * refused.
  */
-export function propose(turn: Turn, commands: readonly Command[]): void {
+export function propose(turn: StepContext, commands: readonly Command[]): void {
   const { node } = turn
   if (commands.length === 0) return
   const leader = leaderOf(node)
@@ -23,7 +23,7 @@ export function propose(turn: Turn, commands: readonly Command[]): void {
 }
 
 /** Handles commands forwarded by another node. They are never forwarded again, which prevents loops. */
-export function proposeForOther(turn: Turn, { from, commands }: Propose): void {
+export function handlePropose(turn: StepContext, { from, commands }: Propose): void {
   const { node } = turn
   const { id, currentTerm: term } = node
   for (const { header } of commands.slice(accept(turn, commands))) {
@@ -32,13 +32,13 @@ export function proposeForOther(turn: Turn, { from, commands }: Propose): void {
   }
 }
 
-export function mark(turn: Turn, mark: Mark): void {
+export function mark(turn: StepContext, mark: Mark): void {
   const { role } = turn.node
   if (role.name === 'leader' && role.transfer === null) appendAsLeader(turn, [mark])
 }
 
 /** Appends as many commands as `uncommittedMax` allows, and returns how many. */
-function accept(turn: Turn, commands: readonly Command[]): number {
+function accept(turn: StepContext, commands: readonly Command[]): number {
   const { node } = turn
   if (node.role.name !== 'leader' || node.role.transfer !== null) return 0
   const room = Math.max(node.settings.uncommittedMax - (node.log.lastIndex - node.commitIndex), 0)

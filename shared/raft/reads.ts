@@ -4,17 +4,17 @@
  * meanwhile share the next one.
  */
 import type { AppendEntriesReply, ReadId, ReadIndex, ReadIndexReply } from './messages.ts'
-import { configurationOf, leaderOf, type AskedRead, type OpenReads, type Round } from './node.ts'
+import { configurationOf, leaderOf, type PendingRaftRead, type OpenReads, type Round } from './node.ts'
 import { isQuorum } from './quorum.ts'
 import { send } from './step-context.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Millis } from './types.ts'
 
 /** With this many reads waiting, a leader refuses more. */
 const READS_MAX = 1_000
 
 /** Starts a read for a local client by requesting a read index from the leader. */
-export function askToRead(turn: Turn, id: ReadId): void {
+export function requestRead(turn: StepContext, id: ReadId): void {
   const { node } = turn
   const leader = leaderOf(node)
   if (leader === null) turn.refusedReads.push({ node: node.id, id })
@@ -23,13 +23,13 @@ export function askToRead(turn: Turn, id: ReadId): void {
 }
 
 /** Handles another node's read. It is never forwarded, which prevents loops. */
-export function hearReadIndex(turn: Turn, { from, id }: ReadIndex): void {
+export function handleReadIndex(turn: StepContext, { from, id }: ReadIndex): void {
   if (turn.node.role.name === 'leader') enqueueRead(turn, { node: from, id })
   else turn.refusedReads.push({ node: from, id })
 }
 
 /** A reply is valid however late it arrives: its index covers everything that was agreed before the request. */
-export function hearReadIndexReply({ node, refusedReads }: Turn, { id, index }: ReadIndexReply): void {
+export function handleReadIndexReply({ node, refusedReads }: StepContext, { id, index }: ReadIndexReply): void {
   if (index === null) refusedReads.push({ node: node.id, id })
   else node.confirmedReads = [...node.confirmedReads, { id, index }]
 }
@@ -38,7 +38,7 @@ export function hearReadIndexReply({ node, refusedReads }: Turn, { id, index }: 
  * Counts a successful reply in this term to a message sent during or after the round. Rejections do not count, because they may answer a
  * message from an older term.
  */
-export function confirmRound({ node }: Turn, { from, sentAt, result }: AppendEntriesReply): void {
+export function confirmRound({ node }: StepContext, { from, sentAt, result }: AppendEntriesReply): void {
   const { reads } = node.role as Leader
   const { round } = reads
   if (!result.success || round === null || sentAt < round.sentAt || round.confirmedBy.has(from)) return
@@ -47,7 +47,7 @@ export function confirmRound({ node }: Turn, { from, sentAt, result }: AppendEnt
 }
 
 /** Ends the round if a majority confirmed it, then begins the next with the reads that arrived meanwhile. */
-export function serveReads(turn: Turn): void {
+export function serveReads(turn: StepContext): void {
   const { node, moment } = turn
   if (node.role.name !== 'leader') return
   if (node.role.transfer !== null) return refuseAll(turn)
@@ -67,14 +67,14 @@ export function nextRoundAt({ gathering, round, sentAt }: OpenReads): Millis {
  * Records when AppendEntries were last sent. A read round must start at a later clock value, so that replies to older messages cannot
  * confirm it.
  */
-export function noteSent({ node, moment, sent }: Turn): void {
+export function recordAppendSent({ node, moment, sent }: StepContext): void {
   if (node.role.name !== 'leader' || node.role.reads.sentAt === moment.now) return
   if (!sent.some(({ message }) => message.type === 'AppendEntries')) return
   node.role = { ...node.role, reads: { ...node.role.reads, sentAt: moment.now } }
 }
 
 /** Answers local reads whose index has been applied, and reports refused reads to the nodes that issued them. */
-export function answerReads(turn: Turn): void {
+export function answerReads(turn: StepContext): void {
   const { node } = turn
   for (const { node: from, id } of turn.refusedReads) {
     if (from === node.id) turn.unanswered.push(id)
@@ -86,18 +86,18 @@ export function answerReads(turn: Turn): void {
 }
 
 /** Adds a read to the next round. A duplicate of a pending read is ignored. */
-function enqueueRead(turn: Turn, read: AskedRead): void {
+function enqueueRead(turn: StepContext, read: PendingRaftRead): void {
   const { node } = turn
   const role = node.role as Leader
   const { gathering, round } = role.reads
-  const isSame = (other: AskedRead): boolean => other.node === read.node && other.id === read.id
+  const isSame = (other: PendingRaftRead): boolean => other.node === read.node && other.id === read.id
   if (gathering.some(isSame) || round?.reads.some(isSame) === true) return
   if (gathering.length >= READS_MAX) turn.refusedReads.push(read)
   else node.role = { ...role, reads: { ...role.reads, gathering: [...gathering, read] } }
 }
 
 /** A leader knows what is committed only after it has committed an entry of its own term (8). */
-function endRound(turn: Turn): void {
+function endRound(turn: StepContext): void {
   const { node } = turn
   const role = node.role as Leader
   const { round } = role.reads
@@ -110,7 +110,7 @@ function endRound(turn: Turn): void {
   node.role = { ...role, reads: { ...role.reads, round: null } }
 }
 
-function isConfirmed({ node }: Turn, { confirmedBy }: Round): boolean {
+function isConfirmed({ node }: StepContext, { confirmedBy }: Round): boolean {
   return isQuorum(configurationOf(node), (voter) => voter === node.id || confirmedBy.has(voter))
 }
 
@@ -118,7 +118,7 @@ function isConfirmed({ node }: Turn, { confirmedBy }: Round): boolean {
  * Starts the next read round, unless the clock has not advanced since the last AppendEntries: those predate the reads, and their replies
  * would be indistinguishable.
  */
-function beginRound({ node, moment }: Turn): boolean {
+function beginRound({ node, moment }: StepContext): boolean {
   const role = node.role as Leader
   const { gathering, round, sentAt } = role.reads
   if (round !== null || gathering.length === 0 || moment.now <= sentAt) return false
@@ -128,7 +128,7 @@ function beginRound({ node, moment }: Turn): boolean {
 }
 
 /** Refuses all reads, because another node is about to lead (dissertation 3.10). */
-function refuseAll(turn: Turn): void {
+function refuseAll(turn: StepContext): void {
   const role = turn.node.role as Leader
   const { gathering, round, sentAt } = role.reads
   turn.refusedReads.push(...(round?.reads ?? []), ...gathering)

@@ -1,26 +1,35 @@
 /** Log replication (5.3) and commitment (5.4.2). */
 import type { AppendEntries, AppendEntriesReply, AppendResult } from './messages.ts'
-import { acked, forget, isFull, mayStillArrive, messageBytes, newFlow, sent } from './flow-control.ts'
-import { acknowledge, hasRival, hearLeader, respond } from './follower.ts'
-import { configurationOf, contradicts, REST_HEARTBEAT, type Matches, type Progress, type RaftNode } from './node.ts'
-import { asksSince, hearing, heartbeatInterval, isHeard, keepPace, measure, noteBeat, setPace } from './adaptive-timeout.ts'
+import { acked, clearInFlight, isFull, mayStillArrive, messageBytes, newFlow, sent } from './flow-control.ts'
+import { acknowledge, hasConflictingLeader, handleLeaderContact, respond } from './follower.ts'
+import { configurationOf, contradicts, IDLE_HEARTBEAT, type Matches, type Progress, type RaftNode } from './node.ts'
+import {
+  asksSince,
+  replyTiming,
+  heartbeatInterval,
+  isResponsive,
+  adoptLeaderTiming,
+  measure,
+  recordHeartbeat,
+  setPace,
+} from './adaptive-timeout.ts'
 import { isVoter, quorumIndex } from './quorum.ts'
 import { confirmRound } from './reads.ts'
 import { forgetDurable } from './persistence.ts'
 import { needsSnapshot, sendChunk } from './snapshot.ts'
 import { becomeFollower, extendLog, send, setProgress } from './step-context.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Entry, Index, NodeId } from './types.ts'
 
 /** Receiver of AppendEntries (Figure 2), including heartbeats. A quiet message gets a reply only if it is rejected. */
-export function answerAppend(turn: Turn, append: AppendEntries): void {
+export function handleAppendEntries(turn: StepContext, append: AppendEntries): void {
   const { node } = turn
   // 1. Reply false if term < currentTerm. The reply has the newer term, so that the old leader learns of it.
   if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))
   const previous = { index: append.prevLogIndex, term: append.prevLogTerm, time: append.prevLogTime }
-  const isRivalled = hasRival(node, append)
-  keepPace(turn, append)
-  hearLeader(turn, append, append.matches)
+  const isRivalled = hasConflictingLeader(node, append)
+  adoptLeaderTiming(turn, append)
+  handleLeaderContact(turn, append, append.matches)
   if (isRivalled || [previous, ...append.entries].some((entry) => contradicts(node, entry))) {
     node.isContradicted = true
     return
@@ -40,7 +49,7 @@ export function answerAppend(turn: Turn, append: AppendEntries): void {
 }
 
 /** Updates a follower's progress from its AppendEntries reply. */
-export function hearAppendReply(turn: Turn, answer: AppendEntriesReply): void {
+export function handleAppendReply(turn: StepContext, answer: AppendEntriesReply): void {
   const { node } = turn
   if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)
   const { role } = node
@@ -66,7 +75,7 @@ export function hearAppendReply(turn: Turn, answer: AppendEntriesReply): void {
 }
 
 /** A leader counts only entries of its own term. Committing one commits all entries before it (5.4.2). */
-export function advanceCommitIndex({ node }: Turn): void {
+export function advanceCommitIndex({ node }: StepContext): void {
   const { role, id, saves, log, currentTerm } = node
   if (role.name !== 'leader') return
   const reached = quorumIndex(configurationOf(node), (voter) =>
@@ -76,7 +85,7 @@ export function advanceCommitIndex({ node }: Turn): void {
 }
 
 /** Sends a heartbeat to all members, with any entries they still need. Idle members get one every five seconds. */
-export function heartbeatIfDue(turn: Turn): void {
+export function heartbeatIfDue(turn: StepContext): void {
   const { node, moment } = turn
   const { now } = moment
   if (node.role.name !== 'leader' || now < node.role.heartbeatDue) return
@@ -89,13 +98,13 @@ export function heartbeatIfDue(turn: Turn): void {
   for (const [member, known] of node.role.progress) {
     if (known.rests && !isRestDue) continue
     // Messages to a silent member may be lost. Probe again from its match index, without entries.
-    const isSilent = known.state === 'stream' && !isHeard(node, node.role, known, now)
+    const isSilent = known.state === 'stream' && !isResponsive(node, node.role, known, now)
     if (isSilent) setProgress(turn, member, { ...known, state: 'probe', nextIndex: known.matchIndex + 1, flow: newFlow(node.settings) })
     sendAppend(turn, member, isSilent || isPaused(node, known) || needsSnapshot(node, known) ? [] : entriesFor(node, known))
   }
-  const rest = isRestDue ? { ...node.role.rest, due: now + REST_HEARTBEAT } : node.role.rest
+  const rest = isRestDue ? { ...node.role.rest, due: now + IDLE_HEARTBEAT } : node.role.rest
   const heartbeatDue = node.rests && areAllIdle(node.role) ? rest.due : now + heartbeatInterval(turn, node.role)
-  node.role = { ...node.role, heartbeatDue, rest, beats: noteBeat(node.role, now), asksSince: asksSince(node, node.role, now) }
+  node.role = { ...node.role, heartbeatDue, rest, beats: recordHeartbeat(node.role, now), asksSince: asksSince(node, node.role, now) }
 }
 
 function areAllIdle({ progress }: Leader): boolean {
@@ -106,7 +115,7 @@ function areAllIdle({ progress }: Leader): boolean {
  * Sends each member its missing entries. A new commit index is deferred to the next step, which follows as soon as the entries are applied,
  * so that it can piggyback on new entries. A leader that removed itself sends it now, because it will not lead in the next step.
  */
-export function replicate(turn: Turn): void {
+export function replicate(turn: StepContext): void {
   const { node } = turn
   if (node.role.name !== 'leader') return
   const isTold = node.commitIndex === turn.before.commitIndex || !isVoter(configurationOf(node), node.id)
@@ -143,7 +152,7 @@ export function entrySize({ body }: Entry): number {
 const ENTRY_OVERHEAD = 64
 
 /** AppendEntries, receiver steps 3 and 4. A late or repeated message changes nothing, so it never shortens the log. */
-function merge(turn: Turn, entries: readonly Entry[]): void {
+function merge(turn: StepContext, entries: readonly Entry[]): void {
   const { node } = turn
   const first = entries.findIndex((entry) => node.log.termAt(entry.index) !== entry.term)
   if (first === -1) return
@@ -169,11 +178,11 @@ function refusal({ log }: RaftNode, { prevLogIndex, prevLogTerm }: AppendEntries
     : { success: false, prevLogIndex, hintIndex, hintTerm }
 }
 
-function matched(turn: Turn, known: Progress, matchIndex: Index): Progress {
+function matched(turn: StepContext, known: Progress, matchIndex: Index): Progress {
   const { settings, log } = turn.node
   const match = Math.max(known.matchIndex, matchIndex)
   const nextIndex = Math.max(known.nextIndex, match + 1)
-  const flow = acked(known.flow, match, hearing(turn), settings)
+  const flow = acked(known.flow, match, replyTiming(turn), settings)
   return {
     ...known,
     matchIndex: match,
@@ -181,7 +190,7 @@ function matched(turn: Turn, known: Progress, matchIndex: Index): Progress {
     nextIndex,
     sending: nextIndex > log.base.index ? null : known.sending,
     state: 'stream',
-    flow: known.state === 'probe' ? forget(flow) : flow,
+    flow: known.state === 'probe' ? clearInFlight(flow) : flow,
   }
 }
 
@@ -203,7 +212,7 @@ function hasLostItsLog({ matchIndex, matchedAt }: Progress, { result, sentAt }: 
  *   follower   ^                       accepts; the leader sends everything after entry 1
  */
 function mismatched(
-  { node, moment }: Turn,
+  { node, moment }: StepContext,
   known: Progress,
   refused: Extract<AppendResult, { success: false }>,
   commitIndex: Index,
@@ -222,7 +231,7 @@ function mismatched(
     ...known,
     state: 'probe',
     nextIndex: Math.max(Math.min(agree, refused.prevLogIndex - 1), known.matchIndex) + 1,
-    flow: forget(known.flow),
+    flow: clearInFlight(known.flow),
   }
 }
 
@@ -248,7 +257,7 @@ function entriesFor(node: RaftNode, known: Progress): readonly Entry[] {
   return node.log.slice(known.nextIndex, node.log.lastIndex, messageBytes(known.flow, node.settings), entrySize)
 }
 
-function sendAppend(turn: Turn, to: NodeId, entries: readonly Entry[], quiet = false): void {
+function sendAppend(turn: StepContext, to: NodeId, entries: readonly Entry[], quiet = false): void {
   const { node, moment } = turn
   const known = (node.role as Leader).progress.get(to)!
   // A member that is waiting for a snapshot rejects this heartbeat, but still resets its election timeout.

@@ -1,5 +1,5 @@
 /** Longer failure-detection timeouts for clusters that are idle (idle.ts) or have many members. */
-import { configurationOf, paced, type Progress, type RaftNode, type Rest } from './node.ts'
+import { configurationOf, paced, type Progress, type RaftNode, type LeaderIdleState } from './node.ts'
 import type { Millis } from './types.ts'
 
 /** The minimum election timeout of an idle member. It tolerates two lost heartbeats. */
@@ -11,7 +11,7 @@ const IDLE_ELECTION_MIN: Millis = 15_000
 const MEMBERS_PER_TIMEOUT = 10
 
 /** Scales a configured failure-detection timeout for idle mode, or else for the adaptive timeout and the cluster size. */
-export function patient(node: RaftNode, time: Millis): Millis {
+export function scaledTimeout(node: RaftNode, time: Millis): Millis {
   const { settings, pace, rests } = node
   return paced({ settings, pace: rests ? IDLE_ELECTION_MIN : pace * Math.max(1, otherMembers(node) / MEMBERS_PER_TIMEOUT) }, time)
 }
@@ -25,6 +25,6 @@ export function otherMembers(node: RaftNode): number {
 /**
  * The last time a member was known to be alive. A member that answered the last idle heartbeat counts as alive until the idle period ended.
  */
-export function thereUntil({ rest }: { readonly rest: Rest }, { ackedSentAt }: Progress): Millis {
+export function aliveUntil({ rest }: { readonly rest: LeaderIdleState }, { ackedSentAt }: Progress): Millis {
   return ackedSentAt >= rest.answered ? Math.max(ackedSentAt, rest.endedAt) : ackedSentAt
 }

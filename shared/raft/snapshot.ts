@@ -2,18 +2,18 @@
  * Snapshots (7, Figure 13; dissertation 5). Every node takes its own from what it has applied, and then removes the log before it. A
  * member that needs removed entries is sent the snapshot in chunks, beside the heartbeats.
  */
-import { arrived, chunkBytes } from './flow-control.ts'
-import { acknowledge, hasRival, hearLeader } from './follower.ts'
+import { adjustWindow, chunkBytes } from './flow-control.ts'
+import { acknowledge, hasConflictingLeader, handleLeaderContact } from './follower.ts'
 import { hashOf } from './hash.ts'
 import { Log } from './log.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts'
 import { configurationOf, contradicts, leaderOf } from './node.ts'
-import type { Gathering, Progress, RaftNode, Sending } from './node.ts'
-import { hearing, isHeard, silentAfter } from './adaptive-timeout.ts'
+import type { IncomingSnapshot, Progress, RaftNode, OutgoingSnapshot } from './node.ts'
+import { replyTiming, isResponsive, silentAfter } from './adaptive-timeout.ts'
 import { isMember } from './quorum.ts'
 import { forgetDurable } from './persistence.ts'
 import { becomeFollower, send, setProgress } from './step-context.ts'
-import type { Leader, Turn } from './step-context.ts'
+import type { Leader, StepContext } from './step-context.ts'
 import type { Index, NodeId, Snapshot } from './types.ts'
 
 /**
@@ -25,10 +25,10 @@ const CHUNK_RETRY_MS = 1_000
 const TAILS_MAX = 4
 
 /** A snapshot, and the offset from which to send it. */
-type SnapshotPart = Pick<Sending, 'snapshot' | 'offset'>
+type SnapshotPart = Pick<OutgoingSnapshot, 'snapshot' | 'offset'>
 
 /** Stores the state machine's snapshot at `index` and compacts the log. Ignored if it is outdated or would remove no entries. */
-export function takeSnapshot(turn: Turn, index: Index, bytes: Uint8Array): void {
+export function takeSnapshot(turn: StepContext, index: Index, bytes: Uint8Array): void {
   const { node } = turn
   const last = node.log.at(index)
   const configuration = node.configurations.findLast((placed) => placed.index <= index)
@@ -45,7 +45,7 @@ export function takeSnapshot(turn: Turn, index: Index, bytes: Uint8Array): void 
  * Installs a snapshot from a state transfer (I9). Anything that a tab has applied is committed, so every later leader has it. Members
  * ignore this and wait for their leader, so that the history of a device restored from a backup never reaches a voter.
  */
-export function takeLent(turn: Turn, snapshot: Snapshot): void {
+export function installTransferred(turn: StepContext, snapshot: Snapshot): void {
   const { node } = turn
   if (leaderOf(node) !== null || isMember(configurationOf(node), node.id)) return
   becomeFollower(turn, Math.max(node.currentTerm, snapshot.term), null)
@@ -55,12 +55,12 @@ export function takeLent(turn: Turn, snapshot: Snapshot): void {
 /**
  * Sends a member its next snapshot chunk when due. Only one chunk is in flight at a time, so that a snapshot never saturates a peer link.
  */
-export function sendChunk(turn: Turn, to: NodeId): void {
+export function sendChunk(turn: StepContext, to: NodeId): void {
   const { node, moment } = turn
   const known = (node.role as Leader).progress.get(to)!
   const { sending } = known
   if (known.departing !== null) return
-  if (!isHeard(node, node.role as Leader, known, moment.now)) {
+  if (!isResponsive(node, node.role as Leader, known, moment.now)) {
     // A silent member gets heartbeats only. When it answers one, it is asked how much of the snapshot it has.
     if (sending !== null) setProgress(turn, to, { ...known, sending: null })
     return
@@ -76,7 +76,7 @@ export function needsSnapshot({ log }: RaftNode, { nextIndex }: Progress): boole
 }
 
 /** Handles a member's report of how many snapshot bytes it has. */
-export function hearInstallReply(turn: Turn, answer: InstallSnapshotReply): void {
+export function handleInstallReply(turn: StepContext, answer: InstallSnapshotReply): void {
   const { node } = turn
   if (answer.term > node.currentTerm) return becomeFollower(turn, answer.term, null)
   if (node.role.name !== 'leader' || answer.term < node.currentTerm) return
@@ -94,16 +94,16 @@ export function hearInstallReply(turn: Turn, answer: InstallSnapshotReply): void
     ...known,
     ackedSentAt,
     sending: { ...sending, offset: answer.offset, isOut: false },
-    flow: hasArrived ? arrived(flow, { bytes, bytesUnderWay: bytes, sentAt }, hearing(turn), node.settings) : flow,
+    flow: hasArrived ? adjustWindow(flow, { bytes, bytesUnderWay: bytes, sentAt }, replyTiming(turn), node.settings) : flow,
   })
 }
 
 /** Receiver of InstallSnapshot (Figure 13). Committed and matching entries stay as they are: nothing is rolled back. */
-export function answerInstall(turn: Turn, chunk: InstallSnapshot): void {
+export function handleInstallSnapshot(turn: StepContext, chunk: InstallSnapshot): void {
   const { node } = turn
   if (chunk.term < node.currentTerm) return reply(turn, chunk, 0)
-  const isRivalled = hasRival(node, chunk)
-  hearLeader(turn, chunk, node.role.name === 'follower' ? node.role.matches : [])
+  const isRivalled = hasConflictingLeader(node, chunk)
+  handleLeaderContact(turn, chunk, node.role.name === 'follower' ? node.role.matches : [])
   if (isRivalled || contradicts(node, { index: chunk.index, term: chunk.lastTerm, time: chunk.lastTime })) {
     node.isContradicted = true
     return
@@ -122,14 +122,14 @@ export function answerInstall(turn: Turn, chunk: InstallSnapshot): void {
 }
 
 /** Receiver step 6: returns true if the log already covers the snapshot's last entry, and then commits up to that entry. */
-function hasEndOf(node: Turn['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
+function hasEndOf(node: StepContext['node'], { index, term }: Pick<Snapshot, 'index' | 'term'>): boolean {
   if (index > node.commitIndex && node.log.termAt(index) !== term) return false
   node.commitIndex = Math.max(node.commitIndex, index)
   return true
 }
 
 /** Steps 7 and 8 of the receiver: no entry matches the snapshot, so it replaces the whole log. */
-function replaceLog(turn: Turn, snapshot: Snapshot): void {
+function replaceLog(turn: StepContext, snapshot: Snapshot): void {
   const { node } = turn
   forgetDurable(turn, node.commitIndex)
   node.snapshot = snapshot
@@ -141,7 +141,7 @@ function replaceLog(turn: Turn, snapshot: Snapshot): void {
 }
 
 /** Adds a chunk. The same snapshot may continue under another leader. Returns null for a late chunk of an older snapshot. */
-function addChunk(known: Gathering | null, chunk: InstallSnapshot): Gathering | null {
+function addChunk(known: IncomingSnapshot | null, chunk: InstallSnapshot): IncomingSnapshot | null {
   const { term: inTerm, index, lastTerm: term, hash, size, offset, bytes } = chunk
   const isSame = known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size
   if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null
@@ -150,7 +150,7 @@ function addChunk(known: Gathering | null, chunk: InstallSnapshot): Gathering | 
   return { ...partial, chunks: [...partial.chunks, bytes], offset: offset + bytes.length }
 }
 
-function concatChunks({ chunks, size }: Gathering): Uint8Array {
+function concatChunks({ chunks, size }: IncomingSnapshot): Uint8Array {
   const bytes = new Uint8Array(size)
   let at = 0
   for (const chunk of chunks) {
@@ -168,7 +168,7 @@ function begin(snapshot: Snapshot): SnapshotPart {
   return { snapshot, offset: 0 }
 }
 
-function install(turn: Turn, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
+function install(turn: StepContext, to: NodeId, { snapshot, offset }: SnapshotPart, bytesMax: number): void {
   const { node, moment } = turn
   const { index, term: lastTerm, time: lastTime, configuration, hash } = snapshot
   const bytes = snapshot.bytes.subarray(offset, offset + bytesMax)
@@ -191,7 +191,7 @@ function install(turn: Turn, to: NodeId, { snapshot, offset }: SnapshotPart, byt
   setProgress(turn, to, { ...known, sending: { snapshot, offset, bytes: bytes.length, sentAt: moment.now, isOut: true } })
 }
 
-function reply(turn: Turn, { from: to, sentAt, index }: InstallSnapshot, offset: number): void {
+function reply(turn: StepContext, { from: to, sentAt, index }: InstallSnapshot, offset: number): void {
   const { id: from, currentTerm: term } = turn.node
   send(turn, { type: 'InstallSnapshotReply', to, term, sentAt, index, offset, from })
 }
@@ -200,12 +200,12 @@ function reply(turn: Turn, { from: to, sentAt, index }: InstallSnapshot, offset:
  * The last index to remove from the log. `logTail` entries stay, and more for a member that answers and still needs them, up to TAILS_MAX
  * times as many.
  */
-function compactionIndex({ node, moment }: Turn, index: Index): Index {
+function compactionIndex({ node, moment }: StepContext, index: Index): Index {
   const { role, settings } = node
   const needed: Index[] = []
   if (role.name === 'leader') {
     for (const known of role.progress.values()) {
-      if (isHeard(node, role, known, moment.now)) needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
+      if (isResponsive(node, role, known, moment.now)) needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
     }
   }
   return Math.max(Math.min(index - settings.logTail, ...needed), index - TAILS_MAX * settings.logTail)

@@ -1,24 +1,33 @@
 /** The Raft core: a pure function from a node, its pending inputs and the time to the next node state and its outputs. */
 import { stepDownIfUnanswered } from './check-quorum.ts'
-import { abstain, answerVote, becomeLeader, campaignIfDue, campaignNow, countVote, giveTimeToWin, hasWon } from './election.ts'
-import { hearFarewell } from './farewell.ts'
-import { hearGone } from './failure-hints.ts'
+import {
+  abstain,
+  handleRequestVote,
+  becomeLeader,
+  campaignIfDue,
+  campaignNow,
+  handleVoteReply,
+  restartCandidateTimeout,
+  hasWon,
+} from './election.ts'
+import { handleFarewell } from './farewell.ts'
+import { handleGone } from './failure-hints.ts'
 import type { Gone } from './failure-hints.ts'
 import { checkStep } from './invariants.ts'
-import { changeConfiguration, letGoOfDeparted, stepDownIfRemoved } from './membership.ts'
+import { changeConfiguration, dropDeparted, stepDownIfRemoved } from './membership.ts'
 import type { Message, ReadId } from './messages.ts'
 import type { RaftNode } from './node.ts'
 import { wakeAt } from './adaptive-timeout.ts'
-import { mark, propose, proposeForOther } from './proposal.ts'
-import { answerReads, askToRead, hearReadIndex, hearReadIndexReply, noteSent, serveReads } from './reads.ts'
-import { advanceCommitIndex, answerAppend, heartbeatIfDue, hearAppendReply, replicate } from './replication.ts'
-import { saveDone, saveOwed, waitsFor } from './persistence.ts'
+import { mark, propose, handlePropose } from './proposal.ts'
+import { answerReads, requestRead, handleReadIndex, handleReadIndexReply, recordAppendSent, serveReads } from './reads.ts'
+import { advanceCommitIndex, handleAppendEntries, heartbeatIfDue, handleAppendReply, replicate } from './replication.ts'
+import { saveDone, issueSave, requiredSave } from './persistence.ts'
 import type { Save } from './persistence.ts'
-import { beginRest, rouse, rouseIfBusy } from './idle.ts'
-import { answerInstall, hearInstallReply, takeLent, takeSnapshot } from './snapshot.ts'
-import { beginTransfer, pursueTransfer } from './leader-transfer.ts'
+import { enterIdle, leaveIdle, leaveIdleIfBusy } from './idle.ts'
+import { handleInstallSnapshot, handleInstallReply, installTransferred, takeSnapshot } from './snapshot.ts'
+import { beginTransfer, advanceTransfer } from './leader-transfer.ts'
 import { becomeFollower, begin, freshDeadline } from './step-context.ts'
-import type { RefusedProposal, Turn } from './step-context.ts'
+import type { RefusedProposal, StepContext } from './step-context.ts'
 import type { Command, Configuration, Entry, Index, Mark, Millis, Moment, NodeId, SaveNumber, Snapshot, Term } from './types.ts'
 import { unreachable } from '../assert.ts'
 
@@ -95,42 +104,42 @@ export function step(before: RaftNode, inputs: readonly Input[], moment: Moment)
   stepDownIfUnanswered(turn)
   if (hasWon(turn)) becomeLeader(turn)
   advanceCommitIndex(turn)
-  pursueTransfer(turn)
+  advanceTransfer(turn)
   serveReads(turn)
-  rouseIfBusy(turn)
+  leaveIdleIfBusy(turn)
   heartbeatIfDue(turn)
   replicate(turn)
-  noteSent(turn)
-  letGoOfDeparted(turn)
+  recordAppendSent(turn)
+  dropDeparted(turn)
   stepDownIfRemoved(turn)
   answerReads(turn)
   return end(turn)
 }
 
-function receive(turn: Turn, input: Input): void {
+function receive(turn: StepContext, input: Input): void {
   switch (input.type) {
     case 'message':
       return receiveMessage(turn, input.message)
     case 'wake':
       return
     case 'proposal':
-      rouse(turn)
+      leaveIdle(turn)
       return propose(turn, input.commands)
     case 'mark':
       return mark(turn, input.mark)
     case 'read':
-      rouse(turn)
-      return askToRead(turn, input.id)
+      leaveIdle(turn)
+      return requestRead(turn, input.id)
     case 'saved':
       saveDone(turn, input.number)
-      return giveTimeToWin(turn)
+      return restartCandidateTimeout(turn)
     case 'applied':
       turn.node.lastApplied = Math.max(turn.node.lastApplied, input.index)
       return
     case 'snapshot':
       return takeSnapshot(turn, input.index, input.bytes)
     case 'lent':
-      return takeLent(turn, input.snapshot)
+      return installTransferred(turn, input.snapshot)
     case 'change':
       return changeConfiguration(turn, input.at, input.configuration)
     case 'transfer':
@@ -138,11 +147,11 @@ function receive(turn: Turn, input: Input): void {
     case 'abstain':
       return abstain(turn)
     case 'gone':
-      return hearGone(turn, input)
+      return handleGone(turn, input)
     case 'rest':
-      return beginRest(turn)
+      return enterIdle(turn)
     case 'rouse':
-      return rouse(turn)
+      return leaveIdle(turn)
     case 'suspended':
       return handleResume(turn)
     default:
@@ -150,41 +159,41 @@ function receive(turn: Turn, input: Input): void {
   }
 }
 
-function receiveMessage(turn: Turn, message: Message): void {
+function receiveMessage(turn: StepContext, message: Message): void {
   if (message.to !== turn.node.id) return
   switch (message.type) {
     case 'RequestVote':
-      return answerVote(turn, message)
+      return handleRequestVote(turn, message)
     case 'RequestVoteReply':
-      return countVote(turn, message)
+      return handleVoteReply(turn, message)
     case 'AppendEntries':
-      return answerAppend(turn, message)
+      return handleAppendEntries(turn, message)
     case 'AppendEntriesReply':
-      return hearAppendReply(turn, message)
+      return handleAppendReply(turn, message)
     case 'TimeoutNow':
       return handleTimeoutNow(turn, message.term)
     case 'Propose':
-      return proposeForOther(turn, message)
+      return handlePropose(turn, message)
     case 'ProposeRefused':
       turn.refused.push({ session: message.session, seq: message.seq, reason: message.reason, expected: message.expected })
       return
     case 'ReadIndex':
-      return hearReadIndex(turn, message)
+      return handleReadIndex(turn, message)
     case 'ReadIndexReply':
-      return hearReadIndexReply(turn, message)
+      return handleReadIndexReply(turn, message)
     case 'InstallSnapshot':
-      return answerInstall(turn, message)
+      return handleInstallSnapshot(turn, message)
     case 'InstallSnapshotReply':
-      return hearInstallReply(turn, message)
+      return handleInstallReply(turn, message)
     case 'Farewell':
-      return hearFarewell(turn, message)
+      return handleFarewell(turn, message)
     default:
       return unreachable(message)
   }
 }
 
 /** Starts an election at the leader's request (dissertation 3.10). Ignored if the request is from an older term. */
-function handleTimeoutNow(turn: Turn, term: Term): void {
+function handleTimeoutNow(turn: StepContext, term: Term): void {
   if (term < turn.node.currentTerm) return
   if (term > turn.node.currentTerm) becomeFollower(turn, term, null)
   campaignNow(turn, 'transfer')
@@ -194,20 +203,20 @@ function handleTimeoutNow(turn: Turn, term: Term): void {
  * While the computer was suspended, the others may have elected a new leader. So followers and candidates wait one new timeout before
  * they campaign.
  */
-function handleResume(turn: Turn): void {
+function handleResume(turn: StepContext): void {
   const { role, currentTerm } = turn.node
   if (role.name === 'leader') return
   if (role.name === 'follower') turn.node.role = { ...role, deadline: freshDeadline(turn), graced: true }
   else becomeFollower(turn, currentTerm, null)
 }
 
-function end(turn: Turn): Step {
+function end(turn: StepContext): Step {
   const { before, node } = turn
   const apply = node.commitIndex > node.handedOut ? node.log.slice(node.handedOut + 1, node.commitIndex) : []
   node.handedOut = node.commitIndex
   prune(turn)
-  const after = waitsFor(turn)
-  const save = saveOwed(turn)
+  const after = requiredSave(turn)
+  const save = issueSave(turn)
   checkStep(before, node)
   const send = turn.sent.map(({ message, durable }) => ({ message, after: durable ? after : null }))
   const { restore, refused, answer, unanswered } = turn
@@ -215,7 +224,7 @@ function end(turn: Turn): Step {
 }
 
 /** Of the configurations that can no longer be rolled back, only the newest is kept. */
-function prune({ node }: Turn): void {
+function prune({ node }: StepContext): void {
   const settled = node.configurations.findLastIndex((placed) => placed.index <= node.commitIndex)
   if (settled > 0) node.configurations = node.configurations.slice(settled)
 }

@@ -9,12 +9,12 @@ import { UNION_LEVEL } from '../limits.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** A tab counts as leaderless after this long, which exceeds elections and short interruptions. */
-export const UNLED_MS: Millis = 10_000
+export const LEADERLESS_MS: Millis = 10_000
 
 interface TabPosition {
   readonly cluster: ClusterId | null
   /** How long this tab has been leaderless. 0 while it has a leader. */
-  readonly unledFor: Millis
+  readonly leaderlessFor: Millis
   /** The log names the tab's node as a member, so waiting for a leader makes sense. */
   readonly isAdmitted: boolean
 }
@@ -23,21 +23,25 @@ interface TabPosition {
  * The cluster to switch to, or null to stay. Among clusters with a leader the lowest id wins, so that all tabs move in the same direction.
  * A leaderless tab switches to any cluster that has a leader.
  */
-export function whereTo({ cluster, unledFor, isAdmitted }: TabPosition, withLeader: readonly ClusterId[]): ClusterId | null {
+export function chooseCluster(
+  { cluster, leaderlessFor: unledFor, isAdmitted }: TabPosition,
+  withLeader: readonly ClusterId[],
+): ClusterId | null {
   const least = withLeader.filter((other) => other !== cluster).toSorted()[0]
   if (least === undefined || cluster === null) return null
   if (unledFor === 0) return least < cluster ? least : null
-  return unledFor >= UNLED_MS || !isAdmitted ? least : null
+  return unledFor >= LEADERLESS_MS || !isAdmitted ? least : null
 }
 
 /**
  * The connected tabs whose leader could also commit this tab's edits. Joining another cluster requires merging this tab's log first, and a
  * tab with an older build may hold that cluster below the level that merging needs.
  */
-export function ledPeers(host: Host): readonly PeerTab[] {
+export function peersWithLeader(host: Host): readonly PeerTab[] {
   const isNew = !hasCopy(host)
   return host.routes.peers.filter(
-    ({ hello: { led: withLeader, cluster, level = 0 } }) => withLeader === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
+    ({ hello: { led: withLeader, cluster, level = 0 } }) =>
+      withLeader === true && (isNew || cluster === host.cluster || level >= UNION_LEVEL),
   )
 }
 
@@ -64,7 +68,7 @@ export class ClustersWithLeader {
    * `peers` are the tabs that report a leader. Returns the clusters that have had one for a while, except those that this tab failed to
    * join.
    */
-  look(peers: readonly PeerTab[], now: Millis): readonly ClusterId[] {
+  update(peers: readonly PeerTab[], now: Millis): readonly ClusterId[] {
     const reported = peers.flatMap(({ hello: { cluster }, tab }) =>
       cluster !== null && !this.#isIgnored(cluster, tab, now) ? [cluster] : [],
     )
@@ -75,14 +79,14 @@ export class ClustersWithLeader {
   /** True if this cluster's leader was first reported recently, so it may still contact this tab. */
   isFresh(cluster: ClusterId | null, now: Millis): boolean {
     const since = cluster === null ? undefined : this.#since.get(cluster)
-    return since !== undefined && now - since < UNLED_MS
+    return since !== undefined && now - since < LEADERLESS_MS
   }
 
   /**
    * Records that this tab found no leader in `cluster`, and ignores the tabs that report one now. Later reports from other tabs still
    * count.
    */
-  leftInVain(cluster: ClusterId, peers: readonly PeerTab[], at: Millis): void {
+  recordFailedSwitch(cluster: ClusterId, peers: readonly PeerTab[], at: Millis): void {
     const reporters = peers.filter(({ hello }) => hello.led === true && hello.cluster === cluster)
     this.#failedAttempts.set(cluster, { at, tabs: new Set(reporters.map(({ tab }) => tab)) })
   }
@@ -112,11 +116,11 @@ export class LeaderlessTimer {
 
   /** True if it is time to look for a previous cluster to return to. */
   get isAttemptDue(): boolean {
-    return this.#lasts - this.#attemptedAt >= UNLED_MS
+    return this.#lasts - this.#attemptedAt >= LEADERLESS_MS
   }
 
   /** Call periodically. */
-  look(hasLeader: boolean, now: Millis): void {
+  tick(hasLeader: boolean, now: Millis): void {
     const passed = Math.min(now - this.#tickedAt, PAUSE_MS)
     this.#tickedAt = now
     this.#lasts = hasLeader ? 0 : this.#lasts === 0 ? 1 : this.#lasts + passed
@@ -131,7 +135,7 @@ export class LeaderlessTimer {
   }
 
   /** Restarts the count after a cluster switch. */
-  begin(): void {
+  reset(): void {
     this.#lasts = this.#attemptedAt = 0
   }
 }
@@ -147,8 +151,8 @@ export function hasCopy({ hosted }: Host): boolean {
  * True if this tab has enough to seed a new cluster: its own log, or a display-only state if no connected tab could seed one from a log. A
  * guest cannot create a cluster, so its copy would otherwise be lost with its page.
  */
-export function canBegin(host: Host): boolean {
-  return hasCopy(host) || (host.borrowing.lent !== null && holderOf(host) === null)
+export function canSeedCluster(host: Host): boolean {
+  return hasCopy(host) || (host.stateFetcher.lent !== null && holderOf(host) === null)
 }
 
 /** The leaderless tab with storage that has the longest log. */
@@ -162,7 +166,8 @@ export function holderOf(host: Host): TabId | null {
  */
 export function clusterOfHolder(host: Host): ClusterId | null {
   if (hasCopy(host) || holdersIn(host).length > 0) return null
-  const isHolder = ({ hello: { cluster, led: withLeader, level = 1 } }: PeerTab): boolean => withLeader === false && level > 1 && cluster !== host.cluster
+  const isHolder = ({ hello: { cluster, led: withLeader, level = 1 } }: PeerTab): boolean =>
+    withLeader === false && level > 1 && cluster !== host.cluster
   return host.routes.peers.find(isHolder)?.hello.cluster ?? null
 }
 

@@ -3,7 +3,7 @@
  * Tabs of different clusters converge on one when they connect, and what was agreed in the others is merged into it.
  */
 import type { Host } from '../host/host.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Millis, NodeId, TabId } from '../host/ports.ts'
 import type { Proposals, Submitted } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -13,15 +13,24 @@ import { configurationOf } from '../raft/node.ts'
 import type { Index } from '../raft/types.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
-import { clusterLeft, replicaLeft } from './previous-cluster.ts'
-import { ClustersWithLeader, ledPeers, LeaderlessTimer, UNLED_MS, whereTo, canBegin, hasCopy, holderOf } from './cluster-choice.ts'
-import { foundNext } from './new-cluster.ts'
+import { previousCluster, previousReplica } from './previous-cluster.ts'
+import {
+  ClustersWithLeader,
+  peersWithLeader,
+  LeaderlessTimer,
+  LEADERLESS_MS,
+  chooseCluster,
+  canSeedCluster,
+  hasCopy,
+  holderOf,
+} from './cluster-choice.ts'
+import { createNextCluster } from './new-cluster.ts'
 import { logOf } from '../supervisor/stored-log.ts'
 import type { RecoveryStrategy } from './strategy.ts'
 import type { StorageError } from '../supervisor/storage-errors.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { SwitchableTransport } from '../supervisor/switchable-transport.ts'
-import { latest } from '../supervisor/node-state.ts'
+import { latestCluster } from '../supervisor/node-state.ts'
 import { Reconciler, type LeftLog } from './reconciler.ts'
 import type { ReplicaSetup, SupervisorOptions, Phase } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
@@ -44,7 +53,7 @@ export interface ClusterClientEvents {
    * The tab has switched to the log of another cluster, applied up to this index. Called first with 0, and again when the switch is
    * complete.
    */
-  readonly moved?: ((upTo: Index) => void) | undefined
+  readonly handleClusterSwitch?: ((upTo: Index) => void) | undefined
   /** Called with this browser's node records whenever they are read. */
   readonly stored?: ((records: readonly NodeRecord[]) => void) | undefined
 }
@@ -77,14 +86,14 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     this.#strategy = strategy
     this.#events = events
     this.#switch = new ClusterSwitch(() => {
-      events.moved?.(this.replica.lastApplied)
+      events.handleClusterSwitch?.(this.replica.lastApplied)
       events.changed()
     })
   }
 
   async begin(): Promise<this> {
     const stored = await storedNodes(this.#options, () => this.#strategy.empty())
-    const { cluster, epoch } = latest(stored)
+    const { cluster, epoch } = latestCluster(stored)
     this.#epoch = epoch
     this.#events.stored?.(stored)
     const given = this.#optionsFor(cluster)
@@ -101,7 +110,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   async #resume(cluster: ClusterId | undefined): Promise<void> {
     if (cluster === undefined) return
     const here = { replica: this.#supervisor.replica, isEmpty: !hasCopy(this.host) }
-    const replica = await replicaLeft(this.#options, this.#strategy, cluster, this.#reconciler, here).catch(() => null)
+    const replica = await previousReplica(this.#options, this.#strategy, cluster, this.#reconciler, here).catch(() => null)
     if (replica !== null) this.#switch.begin(replica, this.#supervisor, this.#reconciler)
   }
 
@@ -120,8 +129,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   /** False while this browser may have commands from another cluster that are not merged yet. */
-  get areCopiesIn(): boolean {
-    return !this.isMoving && this.#reconciler.areAllIn
+  get isReconciled(): boolean {
+    return !this.isMoving && this.#reconciler.isReconciled
   }
 
   get host(): Host {
@@ -140,8 +149,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return this.#supervisor.hadStored
   }
 
-  get lack(): StorageError | null {
-    return this.#supervisor.lack
+  get storageError(): StorageError | null {
+    return this.#supervisor.storageError
   }
 
   submit(bytes: Uint8Array): Promise<R> {
@@ -191,7 +200,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
 
   async #createCluster(): Promise<boolean> {
     this.#isBusy = true
-    const cluster = await foundNext(this.#options, () => this.#strategy.empty(), this.host, this.#epoch + 1)
+    const cluster = await createNextCluster(this.#options, () => this.#strategy.empty(), this.host, this.#epoch + 1)
     this.#isBusy = false
     if (cluster !== null) this.#switchTo(cluster)
     return cluster !== null
@@ -200,11 +209,16 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   /** True if no leader is in sight. With a connected majority, an election first gets time to succeed. */
   get #isStuck(): boolean {
     const { main } = this.host
-    return !this.#isBusy && !isLed(main) && ledPeers(this.host).length === 0 && (!this.status.majority || this.#leaderless.lasts >= UNLED_MS)
+    return (
+      !this.#isBusy &&
+      !hasKnownLeader(main) &&
+      peersWithLeader(this.host).length === 0 &&
+      (!this.status.majority || this.#leaderless.lasts >= LEADERLESS_MS)
+    )
   }
 
   get #canCreateCluster(): boolean {
-    return this.#options.locks !== null && canBegin(this.host) && this.#isStuck
+    return this.#options.locks !== null && canSeedCluster(this.host) && this.#isStuck
   }
 
   /** The connected tab with the longest log, if this tab has no log or no storage to create a cluster itself. */
@@ -215,7 +229,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   #tick(): void {
     const { clock } = this.#options
     if (this.#hasLeft) return
-    this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isResting ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
+    this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
     if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replication.levels.max < UNION_LEVEL) return
     this.#chooseCluster(clock.now())
     void this.#reconciler.tick()
@@ -228,12 +242,12 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     if (hosted.some(({ isContradicted }) => isContradicted)) return void this.#createCluster()
     this.#announceLevel()
     refuseOlderBuilds(this.host, now)
-    const led = this.#clustersWithLeader.look(ledPeers(this.host), now)
-    this.#leaderless.look(isLed(main), now)
+    const led = this.#clustersWithLeader.update(peersWithLeader(this.host), now)
+    this.#leaderless.tick(hasKnownLeader(main), now)
     const leaderlessFor = this.#leaderless.lasts
     if (this.#asked !== null && (leaderlessFor === 0 || now - this.#asked.at >= ASKED_MS)) this.#asked = null
     if (this.#isAskedToCreate) return void this.forceNewCluster()
-    const next = whereTo({ cluster, unledFor: leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
+    const next = chooseCluster({ cluster, leaderlessFor, isAdmitted: main !== null && isMember(configurationOf(main), main.id) }, led)
     if (next !== null) return this.#switchTo(next)
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
     if (this.#leaderless.isAttemptDue && !isVoting && !this.#clustersWithLeader.isFresh(cluster, now) && this.#options.locks !== null)
@@ -261,11 +275,11 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   async #returnToPrevious(): Promise<void> {
     const here = this.host.cluster
     this.#isBusy = true
-    const to = await clusterLeft(this.#options, this.host, this.#reconciler)
+    const to = await previousCluster(this.#options, this.host, this.#reconciler)
     this.#isBusy = false
     this.#leaderless.attempted()
-    if (to === null || this.#hasLeft || isLed(this.host.main)) return
-    if (here !== null) this.#clustersWithLeader.leftInVain(here, this.host.routes.peers, this.#options.clock.now())
+    if (to === null || this.#hasLeft || hasKnownLeader(this.host.main)) return
+    if (here !== null) this.#clustersWithLeader.recordFailedSwitch(here, this.host.routes.peers, this.#options.clock.now())
     this.#switchTo(to)
   }
 
@@ -274,12 +288,12 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     const before = this.#supervisor
     this.#reconciler.leave()
     this.#epoch++
-    this.#leaderless.begin()
+    this.#leaderless.reset()
     const options = { ...this.#optionsFor(cluster), isInTouch: true }
     const { hosted: nodes, routes } = before.host
     const hosted = nodes.map((node) => [node.id, { ...logOf(node), incarnation: routes.startedAs(node.id) }] as const)
-    const left = new Map([...this.#reconciler.ofGuest, ...hosted])
-    this.#events.moved?.(0)
+    const left = new Map([...this.#reconciler.guestLogs, ...hosted])
+    this.#events.handleClusterSwitch?.(0)
     this.#enter(options, NodeSupervisor.follow(before, options, this.#replicaSetup(), this.#events.changed), left)
     this.#switch.begin(before.replica, this.#supervisor, this.#reconciler)
     this.#events.changed()
@@ -298,7 +312,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
 
   #replicaSetup(): ReplicaSetup<R, M> {
     const setup = this.#strategy.content(this.#switch)
-    return { ...setup, settled: (command, result) => this.#reconciler?.settled(command) || setup.settled?.(command, result) }
+    return { ...setup, handleResult: (command, result) => this.#reconciler?.settled(command) || setup.handleResult?.(command, result) }
   }
 }
 
@@ -317,7 +331,7 @@ function refuseOlderBuilds({ main, cluster: here, options, routes }: Host, now: 
   const wouldJoin = ({ hello: { cluster, hosted, led, level = 1 }, since }: PeerTab): boolean => {
     const isLeaderless = led === false && now - since >= REFUSE_AFTER_MS
     // An empty tab that waits in another cluster would never request this list, so it must be refused here.
-    if (!isLed(main)) return cluster !== null && cluster !== here && isLeaderless && level <= 1
+    if (!hasKnownLeader(main)) return cluster !== null && cluster !== here && isLeaderless && level <= 1
     if (cluster === here) return !hosted.some(({ node }) => isVoter(configurationOf(main), node))
     return cluster !== null && led !== undefined && (here < cluster || isLeaderless)
   }

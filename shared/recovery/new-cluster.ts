@@ -7,10 +7,10 @@ import type { HostedReplica } from '../host/hosted-replica.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { compareLogs } from '../supervisor/adoption.ts'
 import { nodeLock } from '../supervisor/held-locks.ts'
-import { beginWith, storeFounder } from '../supervisor/create-node.ts'
-import { afterLog, logOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
+import { createSeededNode, storeFirstNode } from '../supervisor/create-node.ts'
+import { replayLog, logOf, readJournal, storedLog } from '../supervisor/stored-log.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
-import { nodesThatAre } from '../supervisor/node-state.ts'
+import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 
@@ -21,17 +21,22 @@ type CreateReplica = () => HostedReplica<unknown>
  * Creates the next cluster and returns its id, or null if this browser could not store it. A guest cannot create one: it gets the current
  * id, and rejoins with a new node.
  */
-export async function foundNext(options: SupervisorOptions, empty: CreateReplica, host: Host, epoch: number): Promise<ClusterId | null> {
+export async function createNextCluster(
+  options: SupervisorOptions,
+  empty: CreateReplica,
+  host: Host,
+  epoch: number,
+): Promise<ClusterId | null> {
   const newest = host.hosted.toSorted((a, b) => compareLogs(b.log, a.log))[0]
   if (options.locks === null) return host.cluster
   if (newest === undefined || host.cluster === null) return null
   // A node that saw two leaders in one term may have an empty log. Rejoin the same cluster with a new node.
-  if (newest.log.lastIndex === 0 && host.borrowing.lent === null) return host.cluster
+  if (newest.log.lastIndex === 0 && host.stateFetcher.lent === null) return host.cluster
   // If a leader contradicts this log, the other tabs should stay with that leader, so the new id must be greater.
   const isAfter = isMinority(host) || newest.isContradicted
-  const cluster = nextCluster(host.cluster, isAfter, () => options.clock.random())
+  const cluster = nextClusterId(host.cluster, isAfter, () => options.clock.random())
   // The sender of a display-only state may have more, and merges that later.
-  const log = newest.log.lastIndex > 0 ? logOf(newest) : { snapshot: host.borrowing.lent, entries: [] }
+  const log = newest.log.lastIndex > 0 ? logOf(newest) : { snapshot: host.stateFetcher.lent, entries: [] }
   return (await createClusterFromLog(options, empty, log, { cluster, epoch }).catch(() => false)) ? cluster : null
 }
 
@@ -40,10 +45,14 @@ export async function foundNext(options: SupervisorOptions, empty: CreateReplica
  * is stored. The new id is greater, so this browser joins the other tabs' cluster once it meets them. Returns true if a cluster was
  * created.
  */
-export async function foundFromCopies(options: SupervisorOptions, empty: CreateReplica, stored: readonly NodeRecord[]): Promise<boolean> {
-  const hasUsableLog = nodesThatAre(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
+export async function createClusterFromClones(
+  options: SupervisorOptions,
+  empty: CreateReplica,
+  stored: readonly NodeRecord[],
+): Promise<boolean> {
+  const hasUsableLog = nodesInState(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
   if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
-  for (const copy of nodesThatAre(['copied'], stored)) if (await createClusterFromNode(options, empty, copy).catch(() => false)) return true
+  for (const copy of nodesInState(['copied'], stored)) if (await createClusterFromNode(options, empty, copy).catch(() => false)) return true
   return false
 }
 
@@ -54,7 +63,7 @@ async function createClusterFromNode(options: SupervisorOptions, empty: CreateRe
   try {
     const read = await readJournal(disk, node)
     if (!read.ok) return false
-    const cluster = nextCluster(read.value.cluster, true, () => clock.random())
+    const cluster = nextClusterId(read.value.cluster, true, () => clock.random())
     return await createClusterFromLog(options, empty, storedLog(read.value), { cluster, epoch: epoch + 1 })
   } finally {
     lock.release()
@@ -71,18 +80,18 @@ async function createClusterFromLog(
   log: StoredLog,
   place: { readonly cluster: ClusterId; readonly epoch: number },
 ): Promise<boolean> {
-  const state = afterLog(empty(), log)
+  const state = replayLog(empty(), log)
   if (state === null) return false
   // Keep the log's tail, which may reach further back than the history in the state (O7).
   const tail = state.hasHistory ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail) : []
-  return (await storeFounder(options, place, (identity) => beginWith(options.disk, identity, state, tail)))?.ok === true
+  return (await storeFirstNode(options, place, (identity) => createSeededNode(options.disk, identity, state, tail)))?.ok === true
 }
 
 /**
  * The id of a new cluster for this list. It is lower than the old id, so that returning tabs join the new cluster. If most machines are
  * disconnected it is higher, because they probably continue on their own. `random` returns a number in [0, 1).
  */
-export function nextCluster(left: ClusterId, isMinority: boolean, random: () => number): ClusterId {
+export function nextClusterId(left: ClusterId, isMinority: boolean, random: () => number): ClusterId {
   const step = 1 + Math.floor(random() * 255)
   const first = Number.parseInt(left.slice(0, 8), 16) + (isMinority ? step : -step)
   const digits = Math.min(Math.max(first, 0), 0xffffffff).toString(16).padStart(8, '0')

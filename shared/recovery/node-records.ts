@@ -8,13 +8,13 @@ import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord, Registry } from '../supervisor/ports.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
-import { foundFromCopies } from './new-cluster.ts'
+import { createClusterFromClones } from './new-cluster.ts'
 import { lastOf, readJournal } from '../supervisor/stored-log.ts'
 
 export async function storedNodes(options: SupervisorOptions, empty: () => HostedReplica<unknown>): Promise<readonly NodeRecord[]> {
   const { registry, room } = options
   const stored = await registry.nodes(room)
-  const hasChanged = (await completeRestored(options, stored)) || (await foundFromCopies(options, empty, stored))
+  const hasChanged = (await completeRestored(options, stored)) || (await createClusterFromClones(options, empty, stored))
   return hasChanged ? registry.nodes(room) : stored
 }
 
@@ -46,14 +46,14 @@ function clustersInJoinOrder(journals: readonly Replayed[]): readonly Replayed['
  * Marks a node as merged as far as the current level allows. Its journal stays until the level rises, and the tab never returns to its
  * cluster.
  */
-export async function noteAsMerged(registry: Registry, room: string, node: NodeId): Promise<void> {
-  const record = await noteOf(registry, room, node)
+export async function markAsMerged(registry: Registry, room: string, node: NodeId): Promise<void> {
+  const record = await findRecord(registry, room, node)
   if (record !== undefined && record.isIn !== true) await registry.putNode({ ...record, isIn: true })
 }
 
 /** Removes the record of a node whose journal was deleted. Its unresolved conflicts stay. */
 export async function forgetNode(registry: Registry, room: string, node: NodeId): Promise<void> {
-  const conflicts = await noteOf(registry, room, conflictsOf(node))
+  const conflicts = await findRecord(registry, room, conflictsOf(node))
   if (conflicts?.clashes?.length === 0) await registry.removeNode(conflicts.node)
   else if (conflicts !== undefined) await registry.putNode({ ...conflicts, isIn: true })
   await registry.removeNode(node)
@@ -62,6 +62,6 @@ export async function forgetNode(registry: Registry, room: string, node: NodeId)
 /** The key of the record that holds a node's merge conflicts. That record outlives the node's own. */
 export const conflictsOf = (node: NodeId): NodeId => `clashes of ${node}`
 
-export async function noteOf(registry: Registry, room: string, node: NodeId): Promise<NodeRecord | undefined> {
+export async function findRecord(registry: Registry, room: string, node: NodeId): Promise<NodeRecord | undefined> {
   return (await registry.nodes(room)).find((record) => record.node === node)
 }

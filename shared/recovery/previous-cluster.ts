@@ -5,11 +5,11 @@ import type { HostedReplica } from '../host/hosted-replica.ts'
 import { isVoter } from '../raft/quorum.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
-import { nodesThatAre } from '../supervisor/node-state.ts'
+import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import { clusterOfHolder, hasCopy } from './cluster-choice.ts'
 import type { RecoveryStrategy } from './strategy.ts'
-import { afterLog, agreedLog, configurationIn, readJournal } from '../supervisor/stored-log.ts'
+import { replayLog, agreedLog, configurationIn, readJournal } from '../supervisor/stored-log.ts'
 
 interface LockProbe {
   /** True if the lock of this node is free or held here. */
@@ -21,13 +21,13 @@ interface LockProbe {
  * the current cluster loses its leader before the tab becomes a voter. `isEmpty`: the tab has no log in the current cluster, so a learner's
  * journal will do.
  */
-export async function copyLeft(
+export async function previousJournal(
   { registry, room, disk }: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
   cluster: ClusterId | null,
   locks: LockProbe,
   isEmpty: boolean,
 ): Promise<Replayed | null> {
-  const records = nodesThatAre(['left', 'unplaced'], await registry.nodes(room), cluster)
+  const records = nodesInState(['left', 'unplaced'], await registry.nodes(room), cluster)
   let ofLearner: Replayed | null = null
   for (const { node } of records.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
     if (!(await locks.isFree(node))) continue
@@ -44,21 +44,21 @@ export async function copyLeft(
  * The previous cluster's replica, for a page that opens in the middle of a switch. Null if `here` already contains all of it: showing the
  * older state would hide later edits for as long as there is no leader.
  */
-export async function replicaLeft<R, M extends HostedReplica<R>>(
+export async function previousReplica<R, M extends HostedReplica<R>>(
   options: Pick<SupervisorOptions, 'registry' | 'room' | 'disk'>,
   strategy: Pick<RecoveryStrategy<R, M>, 'empty' | 'hasAll'>,
   cluster: ClusterId,
   locks: LockProbe,
   here: { readonly replica: M; readonly isEmpty: boolean },
 ): Promise<M | null> {
-  const left = await copyLeft(options, cluster, locks, here.isEmpty)
+  const left = await previousJournal(options, cluster, locks, here.isEmpty)
   const log = left === null ? null : agreedLog(left)
-  const replica = log === null ? null : afterLog(strategy.empty(), log)
+  const replica = log === null ? null : replayLog(strategy.empty(), log)
   return log === null || replica === null || strategy.hasAll(here.replica, { log, replica }) ? null : replica
 }
 
 /** The cluster to which a tab returns after waiting unsuccessfully for a leader. Null if it should stay. */
-export async function clusterLeft(options: SupervisorOptions, host: Host, locks: LockProbe): Promise<ClusterId | null> {
-  const left = await copyLeft(options, host.cluster, locks, !hasCopy(host)).catch(() => null)
+export async function previousCluster(options: SupervisorOptions, host: Host, locks: LockProbe): Promise<ClusterId | null> {
+  const left = await previousJournal(options, host.cluster, locks, !hasCopy(host)).catch(() => null)
   return left?.cluster ?? clusterOfHolder(host)
 }

@@ -3,24 +3,24 @@
  * (`RecoveryStrategy.missingCommands`), and then the old nodes are deleted.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
-import { isLed } from '../host/hosted-nodes.ts'
+import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { UNION_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index } from '../raft/types.ts'
-import { birthOf, ownerFor, sessionName } from '../replica/session-name.ts'
+import { sessionCreatedAt, ownerFor, sessionName } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { HeldLocks, nodeLock } from '../supervisor/held-locks.ts'
-import { afterLog, configurationIn, readJournal, storedLog } from '../supervisor/stored-log.ts'
+import { replayLog, configurationIn, readJournal, storedLog } from '../supervisor/stored-log.ts'
 import type { StoredLog } from '../supervisor/stored-log.ts'
 import type { Copy, RecoveryStrategy } from './strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
-import { forgetNode, noteAsMerged } from './node-records.ts'
+import { forgetNode, markAsMerged } from './node-records.ts'
 
 /**
  * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser votes in the new cluster, or for
@@ -43,7 +43,7 @@ interface PreviousLog<M> extends Copy<M> {
   /** The pending sessions that carry the missing commands, each with its last seq. */
   readonly sessions: Map<string, number>
   /** When, at which index and at which level the log was found to be fully merged. Null until then. */
-  in: { readonly at: Millis; readonly index: Index; readonly level: number } | null
+  merged: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
 export class Reconciler<R, M extends HostedReplica<R>> {
@@ -84,13 +84,13 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   }
 
   /** Logs from this guest's previous clusters. They exist only in memory, so the guest takes them along and reconciles them itself. */
-  get ofGuest(): Iterable<readonly [NodeId, LeftLog]> {
+  get guestLogs(): Iterable<readonly [NodeId, LeftLog]> {
     return this.#held.locks === null ? this.#left : []
   }
 
   /** True if the last scan found nothing left to merge. */
-  get areAllIn(): boolean {
-    return this.#scannedAt !== -Infinity && [...this.#copies.values()].every((copy) => copy.in !== null)
+  get isReconciled(): boolean {
+    return this.#scannedAt !== -Infinity && [...this.#copies.values()].every((copy) => copy.merged !== null)
   }
 
   /** Resolves when all of this browser's logs from other clusters have been merged. */
@@ -106,27 +106,27 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   async tick(): Promise<void> {
     const { host, replica } = this.#supervisor
     const { clock } = this.#options
-    const isNeeded = this.#waiting.length > 0 || !host.resting.isResting
-    const hasWork = [...this.#copies.values()].some((copy) => copy.in === null || !this.#isAhead(copy))
+    const isNeeded = this.#waiting.length > 0 || !host.resting.isIdle
+    const hasWork = [...this.#copies.values()].some((copy) => copy.merged === null || !this.#isAhead(copy))
     const isDue = hasWork || (isNeeded && clock.now() - this.#scannedAt >= SCAN_INTERVAL_MS)
-    if (this.#isScanning || !isLed(host.main) || replica.stop !== null || !isDue) return
+    if (this.#isScanning || !hasKnownLeader(host.main) || replica.stop !== null || !isDue) return
     this.#isScanning = true
     try {
       if (replica.level < UNION_LEVEL) return await this.#waitForLevel()
       await this.#findLogs()
       const copies = [...this.#copies.values()]
-      for (const copy of copies) if (copy.in !== null && copy.in.level < replica.level) copy.in = null
-      if (copies.some((copy) => copy.in === null)) {
+      for (const copy of copies) if (copy.merged !== null && copy.merged.level < replica.level) copy.merged = null
+      if (copies.some((copy) => copy.merged === null)) {
         // Catch up with a linearizable read first, so that commands that other tabs have merged are not merged again.
         const caughtUp = host.reads.linearizable(() => null)
         host.propose()
         await caughtUp
-        for (const [node, copy] of this.#copies) if (copy.in === null && !this.#isInFlight(copy)) await this.#proposeMissing(node, copy)
+        for (const [node, copy] of this.#copies) if (copy.merged === null && !this.#isInFlight(copy)) await this.#proposeMissing(node, copy)
         host.propose()
       }
       this.#scannedAt = clock.now()
-      if (copies.every((copy) => copy.in !== null)) this.#settle()
-      for (const [node, copy] of this.#copies) if (copy.in !== null) await this.#finish(node, copy, copy.in)
+      if (copies.every((copy) => copy.merged !== null)) this.#settle()
+      for (const [node, copy] of this.#copies) if (copy.merged !== null) await this.#finish(node, copy, copy.merged)
       if (copies.length === 0) await this.#advanceTime()
     } catch {
       // The browser's database failed. A later tick retries.
@@ -150,7 +150,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
    */
   async #advanceTime(): Promise<void> {
     const { host, replica, proposals } = this.#supervisor
-    const latest = Math.max(0, ...proposals.pending().map(({ session }) => birthOf(session)))
+    const latest = Math.max(0, ...proposals.pending().map(({ session }) => sessionCreatedAt(session)))
     if (latest <= replica.time) return
     this.#timeSession = await this.#newSession()
     const commands = [{ seq: 1, command: this.#strategy.advanceTimeCommand(latest) }]
@@ -242,10 +242,10 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { cluster } = this.#supervisor.host
     const read = await readJournal(disk, record.node)
     const log = read.ok && this.#needsMerge({ ...record, cluster: read.value.cluster }) ? this.#newestOf(read.value) : null
-    const replica = log === null ? null : afterLog(this.#strategy.empty(), log)
+    const replica = log === null ? null : replayLog(this.#strategy.empty(), log)
     if (read.ok && log !== null && replica !== null) {
       const isSecondHand = this.#held.locks === null || !isMember(configurationIn(read.value), record.node)
-      this.#copies.set(record.node, { log, replica, isSecondHand, sessions: new Map(), in: null })
+      this.#copies.set(record.node, { log, replica, isSecondHand, sessions: new Map(), merged: null })
       return
     }
     if (read.ok && read.value.cluster === cluster) await registry.putNode({ ...record, cluster, epoch })
@@ -277,20 +277,20 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const bindToCluster = (session: string): void => void this.#ownSessions.add(session)
     const missing = await this.#strategy.missingCommands({ node, log, replica: old, isSecondHand, bindToCluster, ...to })
     copy.sessions.clear()
-    if (missing?.length === 0) copy.in = { at: clock.now(), index: replica.lastApplied, level: replica.level }
+    if (missing?.length === 0) copy.merged = { at: clock.now(), index: replica.lastApplied, level: replica.level }
     for (const queued of missing ?? []) {
       copy.sessions.set(queued.session, queued.last)
       proposals.takeOver(queued, replica.lastSeq(queued.session), clock.wall(), true)
     }
   }
 
-  async #finish(node: NodeId, copy: PreviousLog<M>, since: NonNullable<PreviousLog<M>['in']>): Promise<void> {
+  async #finish(node: NodeId, copy: PreviousLog<M>, since: NonNullable<PreviousLog<M>['merged']>): Promise<void> {
     const { main } = this.#supervisor.host
     const { clock, disk, registry, room } = this.#options
     const isStored = main !== null && main.saves.durable.lastIndex >= since.index
     const isVoting = main !== null && isVoter(configurationOf(main), main.id)
     if (!isStored || (!isVoting && clock.now() - since.at < RETAIN_MS)) return
-    if (this.#isAhead(copy)) return noteAsMerged(registry, room, node)
+    if (this.#isAhead(copy)) return markAsMerged(registry, room, node)
     await disk.remove(node)
     await forgetNode(registry, room, node)
     this.#copies.delete(node)

@@ -1,6 +1,6 @@
 /** Lets a browser start again with a new node, without discarding what its old nodes have (G10). */
 import { nodeLock } from '../supervisor/held-locks.ts'
-import { nodesThatAre } from '../supervisor/node-state.ts'
+import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
@@ -16,7 +16,7 @@ export async function retireNodes(
   room: string,
   cluster: ClusterId | null,
 ): Promise<void> {
-  const stored = nodesThatAre(['usable', 'unplaced'], await registry.nodes(room), cluster)
+  const stored = nodesInState(['usable', 'unplaced'], await registry.nodes(room), cluster)
   await Promise.all(
     stored.map(async (record) => {
       const lock = await locks?.take(nodeLock(record.node), LOCK_TIMEOUT_MS)

@@ -213,7 +213,7 @@ export class Replica<R> {
 
   #applyCommand(header: ReplicaHeader, bytes: Uint8Array): Outcome<R> {
     const { session, seq } = header
-    const position = this.#sessions.turn(header, this.#time)
+    const position = this.#sessions.classify(header, this.#time)
     switch (position.type) {
       case 'expired':
         return { type: 'expired', session, seq }
@@ -221,7 +221,7 @@ export class Replica<R> {
         return { type: 'gap', session, seq, expected: position.expected }
       case 'settled':
       case 'repeat':
-        this.#sessions.heard(header)
+        this.#sessions.confirmResults(header)
         return position.type === 'repeat' ? { type: 'repeated', session, seq, result: position.result } : { type: 'settled', session, seq }
       case 'next':
         return this.#applyNext(header, bytes)
@@ -248,7 +248,7 @@ export class Replica<R> {
     // Raise log time to that of the other cluster. Otherwise its sessions would seem to be created in the future.
     const gained = Math.max(time - this.#time, 0)
     this.#time += gained
-    for (const [at, other] of others.entries()) this.#sessions.unite(other, this.#time, at === 0 ? gained : 0)
+    for (const [at, other] of others.entries()) this.#sessions.merge(other, this.#time, at === 0 ? gained : 0)
     return results.done
   }
 

@@ -14,7 +14,7 @@ export function sessionName(time: number, owner: string): string {
 }
 
 /** The log time at or shortly before the session's creation. 0 for names without a time. */
-export function birthOf(session: string): number {
+export function sessionCreatedAt(session: string): number {
   const [, createdAt] = NAME.exec(session) ?? []
   return createdAt === undefined ? 0 : Number.parseInt(createdAt, 36)
 }
@@ -35,6 +35,6 @@ export function personOf(sessionOrId: string): string {
 }
 
 /** True if the session belongs to one of this user's pages. False for sessions from builds that did not record the user. */
-export function isOf(person: string, session: string): boolean {
+export function isSessionOf(person: string, session: string): boolean {
   return person.length >= PERSON_DIGITS && ownerOf(session).startsWith(person.slice(0, PERSON_DIGITS))
 }

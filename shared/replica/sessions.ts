@@ -3,7 +3,7 @@
  * entry on every replica. Their commands are then rejected as expired, never mistaken for those of a new session.
  */
 import type { ReplicaHeader } from './state-machine.ts'
-import { birthOf } from './session-name.ts'
+import { sessionCreatedAt } from './session-name.ts'
 
 interface Session<R> {
   /** The newest applied seq. */
@@ -34,7 +34,7 @@ export interface SessionTable {
 }
 
 /** How a command fits into its session. */
-export type Fit<R> =
+export type CommandPosition<R> =
   | { readonly type: 'next' }
   | { readonly type: 'repeat'; readonly result: R }
   | { readonly type: 'settled' }
@@ -68,7 +68,7 @@ export class Sessions<R> {
 
   /** True if no further command will be applied: the session expired, or is indistinguishable from an expired one. */
   isExpired(session: string): boolean {
-    return this.#forgottenAt !== null && !this.#sessions.has(session) && birthOf(session) <= this.#forgottenAt
+    return this.#forgottenAt !== null && !this.#sessions.has(session) && sessionCreatedAt(session) <= this.#forgottenAt
   }
 
   /** The log time by which the session's last command was applied. */
@@ -78,14 +78,14 @@ export class Sessions<R> {
 
   /** True if half of the session's idle limit has passed. The page should then start a new session once no command is in flight. */
   isStale(session: string, time: number): boolean {
-    const usedAt = this.#sessions.get(session)?.usedAt ?? birthOf(session)
+    const usedAt = this.#sessions.get(session)?.usedAt ?? sessionCreatedAt(session)
     return this.isExpired(session) || time - usedAt > this.#limits.idle / 2
   }
 
-  turn({ session, seq, settled }: ReplicaHeader, time: number): Fit<R> {
+  classify({ session, seq, settled }: ReplicaHeader, time: number): CommandPosition<R> {
     const known = this.#sessions.get(session)
     // A session created later than the current log time could not be recognised after it was forgotten.
-    const isFromFuture = this.#isExpiring && known === undefined && birthOf(session) > time
+    const isFromFuture = this.#isExpiring && known === undefined && sessionCreatedAt(session) > time
     if (isFromFuture || this.isExpired(session)) return { type: 'expired' }
     const last = known?.last ?? 0
     if (!isSeq(seq) || !Number.isSafeInteger(settled) || seq > last + 1) return { type: 'gap', expected: last + 1 }
@@ -108,14 +108,14 @@ export class Sessions<R> {
     session.last = header.seq
     session.usedAt = time
     session.results.push(result)
-    this.heard(header)
+    this.confirmResults(header)
   }
 
   /**
    * Drops the results that the client has confirmed. Every command, even a duplicate, carries a confirmation, which cannot cover the
    * command itself or later ones.
    */
-  heard(header: ReplicaHeader): void {
+  confirmResults(header: ReplicaHeader): void {
     const session = this.#sessions.get(header.session)
     const settled = Math.min(header.settled, header.seq - 1)
     if (session === undefined || settled <= session.settled) return
@@ -144,7 +144,7 @@ export class Sessions<R> {
    * Merges in the sessions that are further ahead in another cluster's table. `time` is the new log time, and `gained` is how much the
    * merge advanced it; local sessions do not count as idle for that span.
    */
-  unite(other: Sessions<R>, time: number, gained: number): void {
+  merge(other: Sessions<R>, time: number, gained: number): void {
     for (const known of this.#sessions.values()) known.usedAt += gained
     for (const [name, theirs] of other.#sessions) {
       const ours = this.#sessions.get(name) ?? { last: 0, settled: 0, results: [] }

@@ -1,10 +1,10 @@
 /** Finds the commands of a previous cluster that a room has not run (O5, O8). */
 import type { Copy } from '../recovery/strategy.ts'
-import { birthOf, sessionName } from '../replica/session-name.ts'
+import { sessionCreatedAt, sessionName } from '../replica/session-name.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import type { NumberedCall } from './history.ts'
-import { readGiven } from './payload.ts'
+import { readCall } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
 
 const RETRY = '_retry-'
@@ -38,7 +38,7 @@ type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
  */
 function retryOf({ session, seq }: CommandNumber): CommandNumber {
   const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))
-  return { session: sessionName(birthOf(session), RETRY.slice(1) + digits.join('')), seq: 1 }
+  return { session: sessionName(sessionCreatedAt(session), RETRY.slice(1) + digits.join('')), seq: 1 }
 }
 
 /** The history and the log end with the same command, and either may reach further back. */
@@ -47,7 +47,7 @@ function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, Numbe
   for (const { body } of log.entries) {
     if (body.type !== 'command') continue
     const { session, seq } = body.command.header
-    const given = readGiven(body.command.bytes)
+    const given = readCall(body.command.bytes)
     if (given !== null) logged.set(idOf({ session, seq }), { ...given, session, seq })
   }
   const earlier = replica.history.calls.map((call) => [idOf(call), call] as const).filter(([id]) => !logged.has(id))

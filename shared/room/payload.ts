@@ -24,7 +24,7 @@ export interface Completed extends RoomCall {
 }
 
 /** Throws if the argument is not plain data. */
-export function packGiven({ name, argument, by, version }: RoomCall): Uint8Array {
+export function packCall({ name, argument, by, version }: RoomCall): Uint8Array {
   return pack([VERSION, name, argument, by, version])
 }
 
@@ -33,7 +33,7 @@ export function packCompleted({ name, argument, by, version, patch, answer }: Co
 }
 
 /** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
-export function readGiven(bytes: Uint8Array): RoomCall | null {
+export function readCall(bytes: Uint8Array): RoomCall | null {
   const [given] = read(bytes)
   return given
 }

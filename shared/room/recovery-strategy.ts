@@ -5,25 +5,30 @@
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
-import { birthOf } from '../replica/session-name.ts'
+import { sessionCreatedAt } from '../replica/session-name.ts'
 import type { NumberedCall } from './history.ts'
 import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
-import { packGiven, readGiven, type RoomAnswer } from './payload.ts'
+import { packCall, readCall, type RoomAnswer } from './payload.ts'
 
 /** `by` is this tab's person id, used for the room's internal commands. */
-export function roomKind(replication: ReplicaSettings, rules: Rules, by: string): RecoveryStrategy<RoomAnswer, RoomReplica> {
+export function roomRecoveryStrategy(replication: ReplicaSettings, rules: Rules, by: string): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
-  const internalCommand = (argument: number | null): Uint8Array => packGiven({ name: '', argument, by, version: rules.version })
+  const internalCommand = (argument: number | null): Uint8Array => packCall({ name: '', argument, by, version: rules.version })
   return {
     empty,
-    content: () => ({ replica: empty(), filler: internalCommand(null), tooLong: [1, 'too long'], wordsOf: (bytes) => readGiven(bytes)?.name ?? '' }),
+    content: () => ({
+      replica: empty(),
+      filler: internalCommand(null),
+      tooLong: [1, 'too long'],
+      labelOf: (bytes) => readCall(bytes)?.name ?? '',
+    }),
     advanceTimeCommand: internalCommand,
     hasAll: (now, copy) => missingCommands(copy, now).length === 0,
     async missingCommands({ log, replica, supervisor, newSession, bindToCluster }) {
       const unseen = bySession(missingCommands({ log, replica }, supervisor.replica), supervisor.replica)
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
-      const latest = Math.max(0, ...unseen.map(({ session }) => birthOf(session)))
+      const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))
       if (latest <= supervisor.replica.time) return unseen
       // First advance the log time. Until then, these sessions would seem to have been created in the future.
       return [{ session: await newSession(), settled: 0, last: 1, commands: [{ seq: 1, command: internalCommand(latest) }] }]
@@ -36,7 +41,7 @@ function bySession(calls: readonly NumberedCall[], now: RoomReplica): readonly S
   const sessions = new Map<string, StoredSession['commands'][number][]>()
   for (const [place, call] of calls.entries()) {
     const commands = sessions.get(call.session) ?? []
-    commands.push({ seq: call.seq, command: packGiven(call), place })
+    commands.push({ seq: call.seq, command: packCall(call), place })
     sessions.set(call.session, commands)
   }
   return [...sessions].map(([session, commands]) => ({ session, settled: now.lastSeq(session), last: commands.at(-1)!.seq, commands }))

@@ -11,7 +11,7 @@ import { packState } from '../wire/snapshot.ts'
 import { edit, isBranch, isFrozenWithin, TOO_DEEP, type Edited } from './draft.ts'
 import { CommandHistory } from './history.ts'
 import { compare, fits, patched, type Patch } from './patch.ts'
-import { isAnswer, packCompleted, readCompleted, readGiven, type RoomAnswer, type RoomCall } from './payload.ts'
+import { isAnswer, packCompleted, readCompleted, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
 
 export interface Context {
   /** The id of the person who submitted the command. */
@@ -92,14 +92,14 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   /** The optimistic state after these commands, assuming that no other command comes first. */
   expected(waiting: readonly { readonly bytes: Uint8Array }[]): unknown {
     return waiting.reduce((state, { bytes }) => {
-      const given = readGiven(bytes)
+      const given = readCall(bytes)
       return given === null ? state : this.#run(state, given, this.#machine.kept[1]).state
     }, this.agreed)
   }
 
   /** False while the command must wait for a leader that runs its version of the app. */
   override isValid(bytes: Uint8Array): boolean {
-    const given = readGiven(bytes)
+    const given = readCall(bytes)
     return this.stop === null && this.level === this.levels.max && (given === null || given.version <= this.#rules.version)
   }
 
@@ -108,7 +108,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   }
 
   #complete(kept: RoomValue, bytes: Uint8Array): { readonly state: RoomValue; readonly bytes: Uint8Array } {
-    const given = readGiven(bytes) ?? { name: '', argument: null, by: '', version: 1 }
+    const given = readCall(bytes) ?? { name: '', argument: null, by: '', version: 1 }
     try {
       const { state, answer, told } = this.#run(this.#upgraded(kept), given, kept[1])
       const patch = compare(kept, [state, told, this.#rules.version])
@@ -124,7 +124,8 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     const bytes = packCompleted({ ...given, patch, answer })
     // The refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command
     // without its argument.
-    if (bytes.length > LIMITS.entryBytes) return this.#toEntry(kept, { ...given, name: '', argument: null }, [], [1, tooLargeMessage(bytes.length)])
+    if (bytes.length > LIMITS.entryBytes)
+      return this.#toEntry(kept, { ...given, name: '', argument: null }, [], [1, tooLargeMessage(bytes.length)])
     return { bytes, state: this.#machine.complete(kept, bytes, patch) }
   }
 

@@ -11,7 +11,7 @@ interface ReadCall {
   readonly at: Index
 }
 
-export interface Asked {
+export interface ListCall {
   /** For an add, the id of the new item. For a read, the item that is read. */
   readonly id: string
   readonly command: Command | ReadCall
@@ -22,19 +22,19 @@ export interface SeenValue {
   readonly seen: unknown
 }
 
-export type ListOperation = Operation<Asked, CommandResult | SeenValue>
+export type ListOperation = Operation<ListCall, CommandResult | SeenValue>
 
 export class History {
   /** Logical clock, so that no two calls or returns have the same time. */
   #clock = 0
-  readonly #open = new Map<string, { readonly asked: Asked; readonly called: number }>()
+  readonly #open = new Map<string, { readonly asked: ListCall; readonly called: number }>()
   readonly #completed: (ListOperation & { readonly id: string })[] = []
 
-  asked(id: string, command: Command): void {
+  recordCall(id: string, command: Command): void {
     this.#open.set(id, { asked: { id, command }, called: ++this.#clock })
   }
 
-  told(id: string, result: CommandResult): void {
+  recordResult(id: string, result: CommandResult): void {
     const open = this.#open.get(id)
     if (open === undefined) return
     this.#open.delete(id)
@@ -49,7 +49,7 @@ export class History {
   }
 
   /** Records a completed read. Unanswered reads have no effect. */
-  saw(subject: string, seen: unknown, { called, at }: { readonly called: number; readonly at: Index }): void {
+  recordRead(subject: string, seen: unknown, { called, at }: { readonly called: number; readonly at: Index }): void {
     const input = { id: subject, command: { type: 'look', at } } as const
     this.#completed.push({ id: subject, input, output: { seen }, called, returned: ++this.#clock })
   }
@@ -93,7 +93,7 @@ function bySubject(operations: readonly ListOperation[]): ReadonlyMap<string, re
   return subjects
 }
 
-function subjectOf({ id, command }: Asked): string | null {
+function subjectOf({ id, command }: ListCall): string | null {
   if (command.type === 'add' || command.type === 'look') return id
   if (command.type === 'rename') return NAME
   return command.type === 'skip' ? null : command.id
@@ -110,7 +110,7 @@ interface KnownItem {
 }
 
 /** A sequential model of one item. It does not cover the order of items. */
-export const ITEM_MODEL: Model<KnownItem | null, Asked, CommandResult | SeenValue> = {
+export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenValue> = {
   initial: null,
   keyOf: (item) => (item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.text}`),
   isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
@@ -141,7 +141,7 @@ export const ITEM_MODEL: Model<KnownItem | null, Asked, CommandResult | SeenValu
 }
 
 /** A sequential model of the list's name: every rename succeeds, and only reads observe it. */
-const NAME_MODEL: Model<string, Asked, CommandResult | SeenValue> = {
+const NAME_MODEL: Model<string, ListCall, CommandResult | SeenValue> = {
   initial: FIRST_NAME,
   keyOf: (name) => name,
   isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),

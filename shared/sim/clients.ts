@@ -32,7 +32,7 @@ export class Clients {
   }
 
   /** Submits random commands from random pages, on average every `every` ms, until `until`. */
-  type(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
+  startEditing(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
     this.#simulation.after(this.#prng.between(0, 2 * every), () => {
       if (this.#simulation.now > until) return
       const ready = pages().filter(mayEdit)
@@ -40,7 +40,7 @@ export class Clients {
         const page = this.#prng.pick(ready)
         for (let k = this.#prng.chance(0.05) ? 20 : 1; k > 0; k--) this.submit(page)
       }
-      this.type(pages, every, until)
+      this.startEditing(pages, every, until)
     })
   }
 
@@ -53,16 +53,16 @@ export class Clients {
       const [session, seq] = [proposals.session, proposals.nextSeq]
       const command = given ?? this.#timed(replica, this.#command(replica))
       const bytes = packCommand(command)
-      this.history.asked(commandId(session, seq), command)
-      this.#oracle.asked(session, seq, bytes)
+      this.history.recordCall(commandId(session, seq), command)
+      this.#oracle.submitted(session, seq, bytes)
       // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a script's.
       if (seq % 2 === 0) client.host.resting.use()
       if (this.#simulation.isTracing) this.#simulation.trace(page.name, `asks for ${session}.${seq}`)
       void client.submit(bytes).then((result) => {
         if (!page.isAlive) return
         // If the session expired, the result reflects only what the list still shows, so the operation stays open in the history.
-        if (!this.#oracle.isExpired(session)) this.history.told(commandId(session, seq), result)
-        this.#oracle.told({ name: page.name, session, lastApplied: replica.lastApplied }, seq, result)
+        if (!this.#oracle.isExpired(session)) this.history.recordResult(commandId(session, seq), result)
+        this.#oracle.checkResult({ name: page.name, session, lastApplied: replica.lastApplied }, seq, result)
         if (result.ok && result.id === commandId(session, seq)) this.#items.push(result.id)
       })
     })

@@ -7,7 +7,7 @@ import type { Simulation } from './simulation.ts'
 /** Virtual time begins in November 2023. */
 const WALL_ORIGIN: Millis = 1_700_000_000_000
 
-export interface ClockWish {
+export interface SimClockOptions {
   readonly rate: number
   readonly rounding: Millis
   /** The wall clock's error. */
@@ -17,7 +17,7 @@ export interface ClockWish {
 export class SimClock implements Clock {
   readonly #simulation: Simulation
   readonly #page: Station
-  readonly #options: ClockWish
+  readonly #options: SimClockOptions
   readonly #prng: Prng
   readonly #createdAt: Millis
   /** The sum of all clock jumps. */
@@ -25,7 +25,7 @@ export class SimClock implements Clock {
   /** Timers fire only at multiples of this. 0 disables throttling. */
   #throttle: Millis = 0
 
-  constructor(simulation: Simulation, page: Station, options: ClockWish, prng: Prng) {
+  constructor(simulation: Simulation, page: Station, options: SimClockOptions, prng: Prng) {
     this.#simulation = simulation
     this.#page = page
     this.#options = options

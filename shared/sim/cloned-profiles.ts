@@ -8,9 +8,9 @@ import type { NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
-import type { ClockWish } from './clock.ts'
+import type { SimClockOptions } from './clock.ts'
 import type { SafetyChecker } from './safety-checker.ts'
-import type { Losses } from './storage-loss.ts'
+import type { StorageFaults } from './storage-loss.ts'
 import type { SimMachine } from './machine.ts'
 import type { SimPage } from './page.ts'
 import type { Simulation } from './simulation.ts'
@@ -42,14 +42,14 @@ const CLUSTER_INVARIANTS: readonly string[] = [
 interface ObservedCluster {
   readonly simulation: Simulation
   readonly invariants: SafetyChecker
-  readonly losses: Losses
+  readonly losses: StorageFaults
   readonly machines: readonly SimMachine[]
   readonly pages: readonly SimPage[]
   newMachine(): SimMachine
-  drawClock(): ClockWish
+  drawClock(): SimClockOptions
 }
 
-export class Copies {
+export class ProfileCloner {
   readonly #cluster: ObservedCluster
   /** Nodes whose journals are in use on two disks. */
   readonly #nodes = new Set<NodeId>()
@@ -64,7 +64,7 @@ export class Copies {
   }
 
   /** True if this browser is a clone or was cloned. Its pages may then stop and retire their nodes. */
-  concern(machine: number): boolean {
+  involves(machine: number): boolean {
     return this.#machines.has(this.#cluster.machines[machine]!)
   }
 
@@ -96,7 +96,7 @@ export class Copies {
   }
 
   /** Nodes that are running in two browsers. */
-  get twice(): readonly NodeId[] {
+  get runningTwice(): readonly NodeId[] {
     const running = this.#cluster.pages.flatMap(({ nodes }) => nodes.map(({ id }) => id))
     return running.filter((id, at) => running.indexOf(id) !== at)
   }
@@ -105,12 +105,14 @@ export class Copies {
    * True if no suspended invariant was violated, and the voters that were neither cloned nor lost form a majority in every configuration in
    * use.
    */
-  get leaveAMajority(): boolean {
+  get hasIntactMajority(): boolean {
     const { invariants, losses, machines, pages, simulation } = this.#cluster
     const stored = new Set(machines.flatMap(({ storage }) => [...storage.journals.keys()]))
     const isIntact = (voter: NodeId): boolean => stored.has(voter) && !this.#nodes.has(voter) && !losses.has(voter)
     const inForce = pages.flatMap(({ nodes }) => nodes.map(configurationOf)).filter(({ voters }) => voters.length > 0)
-    return simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, isIntact))
+    return (
+      simulation.tolerated === null && [invariants.configuration, ...inForce].every((configuration) => isQuorum(configuration, isIntact))
+    )
   }
 
   /** Checks that cloning damaged no journal, and that no retired node is running. */

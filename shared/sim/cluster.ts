@@ -1,30 +1,30 @@
 /** A simulated cluster: browsers, their tabs and the network, with the checkers that observe them. */
 import type { NodeId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
-import { found } from '../list-client/create-list.ts'
+import { createListNode } from '../list-client/create-list.ts'
 import { TIMES } from '../limits.ts'
 import type { CommandResult } from '../list/commands.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
 import { isVoter } from '../raft/quorum.ts'
 import { Clients } from './clients.ts'
-import { Copies } from './cloned-profiles.ts'
-import type { ClockWish } from './clock.ts'
+import { ProfileCloner } from './cloned-profiles.ts'
+import type { SimClockOptions } from './clock.ts'
 import { SafetyChecker } from './safety-checker.ts'
-import { Losses } from './storage-loss.ts'
+import { StorageFaults } from './storage-loss.ts'
 import { FIRST_NAME } from './client-history.ts'
 import { SimMachine } from './machine.ts'
 import { Network, type OnSent } from './network.ts'
 import { Oracle } from './oracle.ts'
-import { overhear, type Station, type SimulationNetwork } from './transport.ts'
+import { messagesInFrame, type Station, type SimulationNetwork } from './transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from './page.ts'
 import type { NetworkProfile, Profile } from './parameters.ts'
 import { Readers } from './readers.ts'
 import type { Simulation } from './simulation.ts'
 
 /** Creates the network of a simulation. */
-export type Surround = (simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) => SimulationNetwork
+export type NetworkFactory = (simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) => SimulationNetwork
 
-const createSimpleNetwork: Surround = (simulation, profile, sent) => new Network(simulation, profile, sent)
+const createSimpleNetwork: NetworkFactory = (simulation, profile, sent) => new Network(simulation, profile, sent)
 
 export class Cluster implements PageOwner {
   readonly simulation: Simulation
@@ -36,8 +36,8 @@ export class Cluster implements PageOwner {
   readonly oracle: Oracle
   readonly clients: Clients
   readonly readers: Readers
-  readonly losses: Losses
-  readonly copies: Copies
+  readonly losses: StorageFaults
+  readonly copies: ProfileCloner
   readonly machines: SimMachine[] = []
   readonly prng
 
@@ -63,8 +63,8 @@ export class Cluster implements PageOwner {
     )
     this.clients = new Clients(simulation, this.oracle)
     this.readers = new Readers(simulation, this.oracle, this.clients)
-    this.losses = new Losses(this)
-    this.copies = new Copies(this)
+    this.losses = new StorageFaults(this)
+    this.copies = new ProfileCloner(this)
   }
 
   get pages(): readonly SimPage[] {
@@ -77,7 +77,7 @@ export class Cluster implements PageOwner {
     return machine
   }
 
-  drawClock(): ClockWish {
+  drawClock(): SimClockOptions {
     const { drift, rounding } = this.profile.clock
     const { machines: prng } = this.prng
     return { rate: 1 + prng.between(-drift, drift), rounding, wallOffset: prng.between(-100_000, 100_000) }
@@ -92,7 +92,7 @@ export class Cluster implements PageOwner {
     const node = randomId()
     const identity = { node, machine: machine.id, cluster: CLUSTER, nonce: randomId(), at: clock.wall() }
     simulation.answered()
-    const created = await found(disk, identity, FIRST_NAME, randomId())
+    const created = await createListNode(disk, identity, FIRST_NAME, randomId())
     // The disk write failed, so retry as a user would.
     if (!created.ok) return this.createList(machine)
     await registry.putNode({ node, room: ROOM, lastTerm: 1, lastIndex: created.value.saved.entries.length, incarnation: 1, retired: false })
@@ -104,7 +104,7 @@ export class Cluster implements PageOwner {
 
   open(machine: SimMachine, tab: BrowserTab): SimPage {
     const page = new SimPage(this, machine, tab)
-    machine.keep(tab)
+    machine.addTab(tab)
     tab.page = page
     const { lag } = this.profile
     if (lag > 0 && this.simulation.prng(`lag ${page.name} ${tab.loads}`).chance(0.5)) page.clock.throttle(lag)
@@ -136,7 +136,7 @@ export class Cluster implements PageOwner {
   }
 
   retired(page: SimPage, node: NodeId): void {
-    if (this.losses.has(node) || this.copies.concern(page.machine)) return
+    if (this.losses.has(node) || this.copies.involves(page.machine)) return
     this.simulation.fail('no node is retired', `${page.name} gave up ${node}: ${JSON.stringify(page.client?.phase)}`)
   }
 
@@ -146,16 +146,16 @@ export class Cluster implements PageOwner {
       const phase = page.client?.phase
       const stopped = phase?.at === 'stopped' ? phase.why : null
       this.simulation.trace(page.name, `stopped ${node}: ${stopped?.why}`)
-      if (!isVoter(this.invariants.configuration, node) || this.losses.has(node) || this.copies.concern(page.machine)) return
+      if (!isVoter(this.invariants.configuration, node) || this.losses.has(node) || this.copies.involves(page.machine)) return
       if (stopped?.why === 'disagrees' && this.losses.isCorrupt(page)) return
       const why = stopped?.why === 'broken' ? String(stopped.error) : (stopped?.why ?? 'it does not say why')
       this.simulation.fail('no voter stops', `${page.name} stopped ${node}: ${why}`)
     })
   }
 
-  kept(session: string, seq: number, bytes: Uint8Array): void {
+  commandStored(session: string, seq: number, bytes: Uint8Array): void {
     if (this.simulation.isTracing) this.simulation.trace('outbox', `keeps ${session}.${seq}`)
-    this.oracle.kept(session, seq, bytes)
+    this.oracle.stored(session, seq, bytes)
   }
 
   settled(page: SimPage, command: PendingCommand, result: CommandResult): void {
@@ -163,8 +163,8 @@ export class Cluster implements PageOwner {
   }
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
-    this.invariants.look(page, nodes, page.storage.mark)
-    if (page.client !== null) this.oracle.shown(page, page.name, page.client.replica.lastApplied)
+    this.invariants.checkNodes(page, nodes, page.storage.mark)
+    if (page.client !== null) this.oracle.checkMonotonic(page, page.name, page.client.replica.lastApplied)
   }
 
   died(page: SimPage): void {
@@ -184,7 +184,7 @@ export class Cluster implements PageOwner {
 
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
     const { mark } = this.machines[from.machine]!.storage
-    for (const message of overhear(bytes)) {
+    for (const message of messagesInFrame(bytes)) {
       this.invariants.sent(message, mark)
       if (this.simulation.isTracing) this.simulation.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
     }

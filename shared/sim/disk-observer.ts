@@ -8,7 +8,7 @@ import type { Save } from '../raft/persistence.ts'
 import type { PlacedConfiguration } from '../raft/types.ts'
 import type { Entry, Index, Term } from '../raft/types.ts'
 import { decodeRecord } from '../wire/journal-record.ts'
-import type { Compacted } from '../wire/journal-record.ts'
+import type { CompactedRecord } from '../wire/journal-record.ts'
 import type { Simulation } from './simulation.ts'
 
 export interface OnDisk {
@@ -28,7 +28,7 @@ type StoredSave = Pick<Save, 'term' | 'votedFor' | 'from' | 'entries'>
 /** `place` identifies a node and, if its profile was cloned, one of its disks. */
 type Landed = (place: string, disk: OnDisk) => void
 
-export class Journals {
+export class DiskObserver {
   readonly #simulation: Simulation
   readonly #landed: Landed
   readonly #created: (entries: readonly Entry[]) => void
@@ -83,7 +83,7 @@ export class Journals {
   }
 
   /** Applies a compaction, which deletes all earlier records. The remaining entries follow in the same transaction. */
-  compacted(place: string, { term, votedFor, base, covered }: Pick<Compacted, 'term' | 'votedFor' | 'base' | 'covered'>): void {
+  compacted(place: string, { term, votedFor, base, covered }: Pick<CompactedRecord, 'term' | 'votedFor' | 'base' | 'covered'>): void {
     const before = this.#disks.get(place)
     if (before !== undefined && term < before.term) this.#simulation.fail('terms on disk never fall', place)
     // Terms before the base are never read again, so any filler will do.

@@ -1,13 +1,13 @@
 /** Simulated `Disk`, `Registry` and `Outbox` of one page, backed by its machine's storage. */
 import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
-import { nodesThatAre } from '../supervisor/node-state.ts'
+import { nodesInState } from '../supervisor/node-state.ts'
 import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
 import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
 
 /** How a page's writes reach the disk: delayed, in order per journal, and possibly not at all if the page dies first. */
-export interface Writing {
+export interface DiskWriter {
   /**
    * Runs `what` on the disk after a delay, and returns the result to the page if that is still running. `isAdd` marks a blind write, which
    * may land after the page has died.
@@ -26,9 +26,9 @@ type Failure = { readonly ok: false; readonly error: SaveError } | null
 
 export class SimDisk implements Disk {
   readonly #storage: Storage
-  readonly #writer: Writing
+  readonly #writer: DiskWriter
 
-  constructor(storage: Storage, writer: Writing) {
+  constructor(storage: Storage, writer: DiskWriter) {
     this.#storage = storage
     this.#writer = writer
   }
@@ -86,13 +86,13 @@ export class SimDisk implements Disk {
 class SimJournal implements Journal {
   readonly #node: NodeId
   readonly #records: Records
-  readonly #writer: Writing
+  readonly #writer: DiskWriter
   /** The number of the first record that was added when the journal was opened. */
   readonly #begun: number
   #isOpen = true
   #hasFailed = false
 
-  constructor(node: NodeId, records: Records, writer: Writing, begun: number) {
+  constructor(node: NodeId, records: Records, writer: DiskWriter, begun: number) {
     this.#node = node
     this.#records = records
     this.#writer = writer
@@ -134,17 +134,17 @@ class SimJournal implements Journal {
   }
 }
 
-function failureOf({ prng, profile }: Writing): Failure {
+function failureOf({ prng, profile }: DiskWriter): Failure {
   if (!prng.chance(profile().failure)) return null
   return { ok: false, error: prng.chance(0.5) ? { type: 'full' } : { type: 'aborted', why: 'the dice said so' } }
 }
 
 export class SimRegistry implements Registry {
   readonly #storage: Storage
-  readonly #writer: Writing
+  readonly #writer: DiskWriter
   readonly #machine: MachineId
 
-  constructor(storage: Storage, writer: Writing, machine: MachineId) {
+  constructor(storage: Storage, writer: DiskWriter, machine: MachineId) {
     this.#storage = storage
     this.#writer = writer
     this.#machine = machine
@@ -179,7 +179,7 @@ export class SimRegistry implements Registry {
   }
 
   putNode(record: NodeRecord): Promise<void> {
-    if (nodesThatAre(['retired', 'copied'], [record]).length > 0) this.#writer.retired(record.node)
+    if (nodesInState(['retired', 'copied'], [record]).length > 0) this.#writer.retired(record.node)
     return this.#do(() => void this.#storage.nodes.set(record.node, record), true)
   }
 
@@ -194,11 +194,11 @@ export class SimRegistry implements Registry {
 
 export class SimOutbox implements Outbox {
   readonly #storage: Storage
-  readonly #writer: Writing
+  readonly #writer: DiskWriter
   readonly #stored: (session: string, seq: number, bytes: Uint8Array) => void
 
   /** `stored` is called once a command is durable and must no longer be lost. */
-  constructor(storage: Storage, writer: Writing, stored: (session: string, seq: number, bytes: Uint8Array) => void) {
+  constructor(storage: Storage, writer: DiskWriter, stored: (session: string, seq: number, bytes: Uint8Array) => void) {
     this.#storage = storage
     this.#writer = writer
     this.#stored = stored

@@ -36,7 +36,7 @@ export function isSameBytes(one: Uint8Array, other: Uint8Array): boolean {
 }
 
 /** Formats an entry as one readable line. */
-export function printOf({ term, time, body }: Entry): string {
+export function formatEntry({ term, time, body }: Entry): string {
   return `${term} ${time} ${formatBody(body)}`
 }
 

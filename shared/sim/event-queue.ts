@@ -1,7 +1,7 @@
 /** A priority queue of scheduled events in virtual time. Events with the same time run in the order of scheduling. */
 import type { Millis } from '../host/ports.ts'
 
-export interface Planned {
+export interface ScheduledEvent {
   readonly at: Millis
   readonly order: number
   /** Set to null to cancel the event. */
@@ -9,10 +9,10 @@ export interface Planned {
 }
 
 export class EventQueue {
-  readonly #heap: Planned[] = []
+  readonly #heap: ScheduledEvent[] = []
   #order = 0
 
-  add(at: Millis, run: () => void): Planned {
+  add(at: Millis, run: () => void): ScheduledEvent {
     const event = { at, order: this.#order++, run }
     this.#heap.push(event)
     this.#siftUp(this.#heap.length - 1)
@@ -20,7 +20,7 @@ export class EventQueue {
   }
 
   /** The next event that is not cancelled, without removing it. */
-  peek(): Planned | null {
+  peek(): ScheduledEvent | null {
     while (this.#heap[0]?.run === null) this.#pop()
     return this.#heap[0] ?? null
   }
@@ -66,6 +66,6 @@ export class EventQueue {
   }
 }
 
-function isBefore(one: Planned, other: Planned): boolean {
+function isBefore(one: ScheduledEvent, other: ScheduledEvent): boolean {
   return one.at < other.at || (one.at === other.at && one.order < other.order)
 }

@@ -75,7 +75,9 @@ export function linearize<State, Input, Output>(
     if (seen.has(key)) continue
     seen.add(key)
     if (seen.size > TRIES_MAX) {
-      return path.length > longest.length ? { is: 'gave-up', longest: path, stuck: candidates(top.done) } : { is: 'gave-up', longest, stuck }
+      return path.length > longest.length
+        ? { is: 'gave-up', longest: path, stuck: candidates(top.done) }
+        : { is: 'gave-up', longest, stuck }
     }
     path.push(i)
     stack.push({ state: stepped.state, done, next: candidates(done) })

@@ -1,24 +1,24 @@
 /** A simulated browser on one device: its profile, locks and open tabs. */
 import type { MachineId, NodeId } from '../host/ports.ts'
-import type { ClockWish } from './clock.ts'
+import type { SimClockOptions } from './clock.ts'
 import { LockTable } from './locks.ts'
-import type { Home, SimPage, BrowserTab } from './page.ts'
+import type { PageDevice, SimPage, BrowserTab } from './page.ts'
 import { Storage } from './storage.ts'
 import type { Simulation } from './simulation.ts'
 
-export class SimMachine implements Home {
+export class SimMachine implements PageDevice {
   readonly index: number
   readonly isGuest: boolean
   isKeeper: boolean | undefined = undefined
   id: MachineId
-  clock: ClockWish
+  clock: SimClockOptions
   storage = new Storage()
   locks: LockTable
   readonly tabs: BrowserTab[] = []
   readonly #simulation: Simulation
   #opened = 0
 
-  constructor(simulation: Simulation, index: number, clock: ClockWish, isGuest = false) {
+  constructor(simulation: Simulation, index: number, clock: SimClockOptions, isGuest = false) {
     this.#simulation = simulation
     this.index = index
     this.isGuest = isGuest
@@ -40,7 +40,7 @@ export class SimMachine implements Home {
   }
 
   /** Moves the profile to another device, with a new clock and new locks. The old device is not used again. */
-  moveTo(clock: ClockWish, storage: Storage): void {
+  moveTo(clock: SimClockOptions, storage: Storage): void {
     this.clock = clock
     this.storage = storage
     this.locks = new LockTable(this.#simulation)
@@ -57,12 +57,12 @@ export class SimMachine implements Home {
   }
 
   /** Adds the tab to the open tabs, unless it is already there. */
-  keep(tab: BrowserTab): void {
+  addTab(tab: BrowserTab): void {
     if (!this.tabs.includes(tab)) this.tabs.push(tab)
   }
 
   /** Closes the tab, not only its page. */
-  drop(tab: BrowserTab): void {
+  removeTab(tab: BrowserTab): void {
     const at = this.tabs.indexOf(tab)
     if (at >= 0) this.tabs.splice(at, 1)
   }

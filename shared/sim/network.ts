@@ -8,10 +8,10 @@ import type { Prng } from './prng.ts'
 import type { NetworkProfile } from './parameters.ts'
 import { Signaling } from './signaling.ts'
 import {
-  fallSilent,
+  resetLane,
   laneBetween,
   lostAfter,
-  off,
+  cancelEvent,
   SimTransport,
   type Barrier,
   type Lane,
@@ -61,12 +61,12 @@ export class Network implements Medium, SimulationNetwork {
     }
     this.#transports.add(transport)
     this.#signaling.joined(transport)
-    this.look()
+    this.updateLinks()
   }
 
   block(barrier: Barrier): void {
     this.#barriers.block(barrier)
-    this.look()
+    this.updateLinks()
   }
 
   clog(barrier: Barrier, delay: Millis): void {
@@ -75,7 +75,7 @@ export class Network implements Medium, SimulationNetwork {
 
   free(barrier: Barrier): void {
     this.#barriers.free(barrier)
-    this.look()
+    this.updateLinks()
   }
 
   heal(): void {
@@ -85,12 +85,12 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   signaling(isUp: boolean): void {
-    this.#signaling.turn(isUp)
-    this.look()
+    this.#signaling.setUp(isUp)
+    this.updateLinks()
   }
 
   /** Re-evaluates all lanes. Call it whenever reachability has changed. */
-  look(): void {
+  updateLinks(): void {
     for (const transport of this.#transports) {
       if (transport.isGone) this.#gone(transport)
       else for (const lane of transport.incoming.values()) this.#updateLane(lane)
@@ -110,7 +110,7 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   /** Sends a page's changed HELLO to its connected peers. */
-  tell(from: SimTransport): void {
+  helloChanged(from: SimTransport): void {
     for (const lane of from.outgoing.values()) if (lane.isGreeted) this.#sendHello(lane)
   }
 
@@ -149,12 +149,12 @@ export class Network implements Medium, SimulationNetwork {
     this.#transmit(lane, () => {
       lane.to.closed.add(from.station.tab)
       this.#down(lane)
-      lane.to.hear((listener) => listener.refused(from.station.tab, reason))
+      lane.to.notify((listener) => listener.refused(from.station.tab, reason))
     })
     from.closed.add(tab)
     const wasUp = back.isUp
-    fallSilent(back)
-    if (wasUp) from.hear((listener) => listener.down(tab))
+    resetLane(back)
+    if (wasUp) from.notify((listener) => listener.down(tab))
   }
 
   #addLane(lane: Lane): void {
@@ -171,14 +171,14 @@ export class Network implements Medium, SimulationNetwork {
     if (lane.to.isGone) return
     const isReachable = this.#isReachable(lane)
     if (lane.isUp) {
-      if (isReachable && lane.told !== lane.from.hello) this.#sendHello(lane)
+      if (isReachable && lane.sentHello !== lane.from.hello) this.#sendHello(lane)
       if (!isReachable) this.#startSilenceTimer(lane)
-      else if (lane.silence !== null) lane.silence = off(lane.silence)
+      else if (lane.silence !== null) lane.silence = cancelEvent(lane.silence)
       return
     }
     if (lane.isGreeted) return
     if (!isReachable || !this.#isReachable(lane.from.incoming.get(lane.to.station.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
-      if (lane.greeting !== null) lane.greeting = off(lane.greeting)
+      if (lane.greeting !== null) lane.greeting = cancelEvent(lane.greeting)
       return
     }
     const delay = lane.hasMet ? this.#prng.between(1, PING) : this.#prng.between(...this.#profile().handshake)
@@ -187,9 +187,9 @@ export class Network implements Medium, SimulationNetwork {
 
   #startSilenceTimer(lane: Lane): void {
     const timeout = lostAfter(lane)
-    if (lane.silence !== null && lane.patience <= timeout) return
+    if (lane.silence !== null && lane.silenceTimeout <= timeout) return
     if (lane.silence !== null) lane.silence.run = null
-    lane.patience = timeout
+    lane.silenceTimeout = timeout
     lane.silence = this.#simulation.after(timeout + this.#prng.between(0, PING), () => this.#handleSilence(lane))
   }
 
@@ -199,13 +199,13 @@ export class Network implements Medium, SimulationNetwork {
     const { hello } = from
     lane.greeting = null
     lane.isGreeted = true
-    lane.told = null
+    lane.sentHello = null
     this.#transmit(lane, () => {
       if (lane.isUp) return
       lane.isUp = lane.hasMet = true
-      lane.told ??= hello
+      lane.sentHello ??= hello
       this.#describe(lane, 'meets', hello)
-      to.hear((listener) => listener.up(from.station.tab, hello))
+      to.notify((listener) => listener.up(from.station.tab, hello))
       this.#updateLane(lane)
     })
     this.#retryHello(lane, lane.generation)
@@ -216,7 +216,7 @@ export class Network implements Medium, SimulationNetwork {
     this.#simulation.at(Math.max(lane.lastAt, this.#simulation.now) + PING, () => {
       if (lane.isUp || lane.generation !== generation || lane.to.isGone) return
       if (lane.to.station.isFrozen) return this.#retryHello(lane, generation)
-      fallSilent(lane)
+      resetLane(lane)
       this.#updateLane(lane)
     })
   }
@@ -225,16 +225,16 @@ export class Network implements Medium, SimulationNetwork {
   #sendHello(lane: Lane): void {
     const { hello, station } = lane.from
     if (!this.#passes(lane)) return
-    lane.told = hello
+    lane.sentHello = hello
     this.#transmit(
       lane,
       () => {
         if (!lane.isUp) return
         this.#describe(lane, 'hears anew of', hello)
-        lane.to.hear((listener) => listener.hello(station.tab, hello))
+        lane.to.notify((listener) => listener.hello(station.tab, hello))
       },
       () => {
-        lane.told = null
+        lane.sentHello = null
       },
     )
   }
@@ -251,13 +251,13 @@ export class Network implements Medium, SimulationNetwork {
 
   #down(lane: Lane): void {
     const { from, to, isUp } = lane
-    fallSilent(lane)
+    resetLane(lane)
     if (from.isGone) {
       to.incoming.delete(from.station.tab)
       to.outgoing.delete(from.station.tab)
     }
     if (isUp && this.#simulation.isTracing) this.#simulation.trace(to.station.name, `loses ${from.station.name}`)
-    if (isUp) to.hear((listener) => listener.down(from.station.tab))
+    if (isUp) to.notify((listener) => listener.down(from.station.tab))
   }
 
   #describe({ from, to }: Lane, what: string, hello: Uint8Array): void {
@@ -268,7 +268,7 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   #arrive(lane: Lane, message: Uint8Array): void {
-    if (lane.isUp) lane.to.hear((listener) => listener.message(lane.from.station.tab, message))
+    if (lane.isUp) lane.to.notify((listener) => listener.message(lane.from.station.tab, message))
   }
 
   /** Schedules a frame's arrival, after all earlier frames on the lane unless `overtakes` is set. */
@@ -291,7 +291,10 @@ export class Network implements Medium, SimulationNetwork {
 
   #isReachable(lane: Lane): boolean {
     return (
-      lane.from.isSpeaking && this.#passes(lane) && !lane.to.closed.has(lane.from.station.tab) && !lane.from.closed.has(lane.to.station.tab)
+      lane.from.answersPings &&
+      this.#passes(lane) &&
+      !lane.to.closed.has(lane.from.station.tab) &&
+      !lane.from.closed.has(lane.to.station.tab)
     )
   }
 

@@ -73,7 +73,7 @@ export class Oracle {
     return outcome === undefined || outcome.result === SKIPPED ? Infinity : outcome.index
   }
 
-  asked(session: string, seq: number, bytes: Uint8Array): void {
+  submitted(session: string, seq: number, bytes: Uint8Array): void {
     this.#submitted.set(nameOf(session, seq), { bytes: bytes.slice(), isKept: false, isAnswered: false, isGivenBack: false })
   }
 
@@ -84,7 +84,7 @@ export class Oracle {
   }
 
   /** Records that a command is durable in an outbox. A filler for a lost sequence number does not count. */
-  kept(session: string, seq: number, bytes: Uint8Array): void {
+  stored(session: string, seq: number, bytes: Uint8Array): void {
     const asked = this.#submitted.get(nameOf(session, seq))
     if (this.#wiped.has(session)) return
     if (asked !== undefined && isSameBytes(asked.bytes, bytes)) asked.isKept = true
@@ -111,7 +111,7 @@ export class Oracle {
   }
 
   /** Checks a result that a client received. It must match the log or, if the session expired, what the list still shows. */
-  told(client: Client, seq: number, result: CommandResult): void {
+  checkResult(client: Client, seq: number, result: CommandResult): void {
     const name = nameOf(client.session, seq)
     const before = this.#answered.get(client.session) ?? 0
     if (seq !== before + 1) this.#simulation.fail('results come in the order of the session', `${name} after ${before}`)
@@ -157,7 +157,7 @@ export class Oracle {
   }
 
   /** Checks monotonic reads: a page's applied index never decreases. A reloaded page starts afresh. */
-  shown(page: object, name: string, lastApplied: Index): void {
+  checkMonotonic(page: object, name: string, lastApplied: Index): void {
     const before = this.#shown.get(page) ?? 0
     if (lastApplied < before) this.#simulation.fail('monotonic reads', `${name} showed ${before} and shows ${lastApplied}`)
     this.#shown.set(page, lastApplied)

@@ -3,17 +3,17 @@ import type { Millis, NodeId, TabId, MachineId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Transition } from '../host/transition.ts'
 import { ListClient, type ListClientEvents } from '../list-client/list-client.ts'
-import { listKind, type ListSupervisor, type ListWatch } from '../list-client/recovery-strategy.ts'
+import { listRecoveryStrategy, type ListSupervisor, type ListWatch } from '../list-client/recovery-strategy.ts'
 import type { RunningMember } from '../supervisor/connect.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import { LEVELS } from '../limits.ts'
 import type { CommandResult } from '../list/commands.ts'
 import type { RaftNode, Settings } from '../raft/node.ts'
 import type { Levels } from '../raft/types.ts'
-import { SimClock, type ClockWish } from './clock.ts'
-import { SimDisk, SimOutbox, SimRegistry, type Writing } from './disk.ts'
+import { SimClock, type SimClockOptions } from './clock.ts'
+import { SimDisk, SimOutbox, SimRegistry, type DiskWriter } from './disk.ts'
 import { SimLocks, type LockTable } from './locks.ts'
-import type { Planned } from './event-queue.ts'
+import type { ScheduledEvent } from './event-queue.ts'
 import type { Prng } from './prng.ts'
 import type { Profile } from './parameters.ts'
 import type { Storage } from './storage.ts'
@@ -25,7 +25,7 @@ import { NodeSupervisor } from '../supervisor/supervisor.ts'
 export type SaveStage = 'asked' | 'half' | 'landed' | 'told'
 
 interface PendingWrite {
-  readonly planned: Planned
+  readonly planned: ScheduledEvent
   readonly what: () => void
   /** A blind write, which may land after the page has died. */
   readonly isAdd: boolean
@@ -63,7 +63,7 @@ export interface PageOwner {
   retired(page: SimPage, node: NodeId): void
   /** Called when a node stops although its disk has no known fault and its page is still open. */
   stopped(page: SimPage, node: NodeId): void
-  kept(session: string, seq: number, bytes: Uint8Array): void
+  commandStored(session: string, seq: number, bytes: Uint8Array): void
   /** Called when a command's result is reported to this page. */
   settled(page: SimPage, command: PendingCommand, result: CommandResult): void
   /** Called after every step of this page's nodes, and whenever else the page's state may have changed. */
@@ -80,7 +80,7 @@ export class SimPage implements Station {
   readonly tab: TabId
   readonly name: string
   readonly machine: number
-  readonly home: Home
+  readonly home: PageDevice
   readonly storage: Storage
   readonly seat: BrowserTab
   readonly clock: SimClock
@@ -98,7 +98,7 @@ export class SimPage implements Station {
   #queued: (() => void)[] = []
   #isLeaving = false
 
-  constructor(owner: PageOwner, home: Home, seat: BrowserTab) {
+  constructor(owner: PageOwner, home: PageDevice, seat: BrowserTab) {
     const { simulation, network } = owner
     const { storage } = home
     this.storage = storage
@@ -112,7 +112,7 @@ export class SimPage implements Station {
     this.seat = seat
     this.fate = simulation.prng(`fate ${seat.name} ${++seat.loads}`)
     this.clock = new SimClock(simulation, this, home.clock, owner.prng.clock)
-    const writing: Writing = {
+    const writing: DiskWriter = {
       write: (place, what, isAdd) => this.#write(place, what, isAdd),
       prng: owner.prng.disk,
       profile: () => owner.profile.disk,
@@ -140,7 +140,7 @@ export class SimPage implements Station {
       disk: new SimDisk(storage, writing),
       registry: new SimRegistry(storage, writing, home.id),
       outbox: new SimOutbox(storage, writing, (session, seq, bytes) => {
-        if (isInUse()) owner.kept(session, seq, bytes)
+        if (isInUse()) owner.commandStored(session, seq, bytes)
       }),
       locks: home.isGuest === true ? null : new SimLocks(home.locks, this, simulation),
       randomId: () => simulation.randomId(),
@@ -160,7 +160,7 @@ export class SimPage implements Station {
     const watch = { transition, settled, ...this.#owner.goesOn }
     const isOfOneCluster = this.#owner.goesOn === undefined
     this.load<ListSupervisor | ListClient>(
-      (changed) => (isOfOneCluster ? openLife(this.options, changed, watch) : ListClient.open(this.options, changed, watch)),
+      (changed) => (isOfOneCluster ? openListSupervisor(this.options, changed, watch) : ListClient.open(this.options, changed, watch)),
       (client) => (this.client = client),
     )
   }
@@ -230,7 +230,7 @@ export class SimPage implements Station {
     if (!this.isAlive || this.isFrozen) return
     this.isFrozen = true
     this.#owner.simulation.trace(this.name, 'is frozen')
-    this.#owner.network.look()
+    this.#owner.network.updateLinks()
   }
 
   /** Unfreezes the page. All queued events are delivered now, each as a separate event. */
@@ -240,7 +240,7 @@ export class SimPage implements Station {
     const queued = this.#queued
     this.#queued = []
     for (const run of queued) this.#owner.simulation.after(0, () => this.deliver(run))
-    this.#owner.network.look()
+    this.#owner.network.updateLinks()
   }
 
   #changed(): void {
@@ -257,7 +257,7 @@ export class SimPage implements Station {
     this.#pending.clear()
     this.home.locks.freeAll(this, locksFreedAfter)
     this.seat.page = null
-    network.look()
+    network.updateLinks()
   }
 
   #write<T>(place: string, what: () => T, isAdd: boolean): Promise<T> {
@@ -305,10 +305,10 @@ export class SimPage implements Station {
 // The device as a page sees it.
 
 /** The browser in which a page runs. */
-export interface Home {
+export interface PageDevice {
   readonly index: number
   readonly id: MachineId
-  readonly clock: ClockWish
+  readonly clock: SimClockOptions
   readonly storage: Storage
   readonly locks: LockTable
   /** The browser's pages never vote, and their storage is discarded when they close. */
@@ -319,7 +319,7 @@ export interface Home {
 
 // Opens a list that never switches clusters, as in older builds and in simulations without recovery.
 
-export function openLife(options: SupervisorOptions, changed: () => void, watch: ListWatch = {}): Promise<ListSupervisor> {
-  const content = listKind(options.replication, watch).content({ isNew: () => true, isBehind: false })
+export function openListSupervisor(options: SupervisorOptions, changed: () => void, watch: ListWatch = {}): Promise<ListSupervisor> {
+  const content = listRecoveryStrategy(options.replication, watch).content({ isNew: () => true, isBehind: false })
   return NodeSupervisor.open(options, content, changed)
 }

@@ -24,12 +24,12 @@ export class Readers {
   }
 
   /** Reads from random pages, on average every `every` ms, until `until`. */
-  look(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
+  startReading(pages: () => readonly SimPage[], every: Millis, until: Millis): void {
     this.#simulation.after(this.#prng.between(0, 2 * every), () => {
       if (this.#simulation.now > until) return
       const ready = pages().filter(mayRead)
       if (ready.length > 0) this.read(this.#prng.pick(ready))
-      this.look(pages, every, until)
+      this.startReading(pages, every, until)
     })
   }
 
@@ -47,7 +47,7 @@ export class Readers {
         if (!page.isAlive) return
         this.#waiting.set(page, this.waiting(page) - 1)
         this.#oracle.read(page.name, read, agreed)
-        history.saw(subject, seenIn(read, subject), { called, at: read.index })
+        history.recordRead(subject, seenIn(read, subject), { called, at: read.index })
       })
     })
   }

@@ -10,8 +10,8 @@ import { isQuorum, NO_CONFIGURATION } from '../raft/quorum.ts'
 import type { Log } from '../raft/log.ts'
 import type { Configuration, Entry, Index, Snapshot, Term } from '../raft/types.ts'
 import type { Covered } from '../wire/snapshot.ts'
-import { isSameEntry, printOf } from './entry-equality.ts'
-import { Journals } from './disk-observer.ts'
+import { isSameEntry, formatEntry } from './entry-equality.ts'
+import { DiskObserver } from './disk-observer.ts'
 import type { OnDisk } from './disk-observer.ts'
 import type { Simulation } from './simulation.ts'
 
@@ -49,7 +49,7 @@ function hasEntry(log: Log, { index, term }: Entry): boolean {
 }
 
 export class SafetyChecker {
-  readonly journals: Journals
+  readonly journals: DiskObserver
   readonly #simulation: Simulation
   readonly #onCommit: (entry: Entry) => void
   /** The running nodes by journal place, as are the votes below. A node has one place, unless its profile was cloned. */
@@ -71,7 +71,7 @@ export class SafetyChecker {
   constructor(simulation: Simulation, onCommit: (entry: Entry) => void) {
     this.#simulation = simulation
     this.#onCommit = onCommit
-    this.journals = new Journals(
+    this.journals = new DiskObserver(
       simulation,
       (place, disk) => this.#onDisk(place, disk),
       (entries) => {
@@ -96,12 +96,12 @@ export class SafetyChecker {
     return this.#configuration
   }
 
-  get reigns(): number {
+  get electionCount(): number {
     return this.#leaderships.size
   }
 
   /** Checks all nodes of a page after a step. `mark` identifies the page's disk if that is a clone. */
-  look(by: NodeOwner, nodes: readonly RaftNode[], mark = ''): void {
+  checkNodes(by: NodeOwner, nodes: readonly RaftNode[], mark = ''): void {
     for (const [place, running] of this.#running)
       if (running.by === by && !nodes.some(({ id }) => id + mark === place)) this.#running.delete(place)
     for (const node of nodes) {
@@ -166,8 +166,8 @@ export class SafetyChecker {
       const known = entries.get(index)
       if (known === undefined) entries.set(index, { entry, previousTerm })
       else if (known.previousTerm !== previousTerm || !isSameEntry(known.entry, entry)) {
-        const elsewhere = `${printOf(known.entry)} after term ${known.previousTerm}`
-        return this.#fail('Log Matching', `${id} at ${index}: ${printOf(entry)} after term ${previousTerm}; elsewhere ${elsewhere}`)
+        const elsewhere = `${formatEntry(known.entry)} after term ${known.previousTerm}`
+        return this.#fail('Log Matching', `${id} at ${index}: ${formatEntry(entry)} after term ${previousTerm}; elsewhere ${elsewhere}`)
       }
     }
   }
@@ -210,7 +210,7 @@ export class SafetyChecker {
     const known = this.#committed[index - 1]
     if (known !== undefined) {
       if (index <= this.#inheritedUpTo || isSameEntry(known.entry, entry)) return
-      return this.#fail('State Machine Safety', `${index} is ${printOf(known.entry)}, but ${node.id} has ${printOf(entry)}`)
+      return this.#fail('State Machine Safety', `${index} is ${formatEntry(known.entry)}, but ${node.id} has ${formatEntry(entry)}`)
     }
     this.#learn(entry, node.currentTerm)
     for (const [term, { node: leader, log }] of this.#leaderships) {

@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../host/ports.ts'
 import type { Entry, Index } from '../raft/types.ts'
-import { birthOf } from '../replica/session-name.ts'
+import { sessionCreatedAt } from '../replica/session-name.ts'
 import type { SessionLimits } from '../replica/sessions.ts'
 
 interface KnownSession {
@@ -14,7 +14,7 @@ interface KnownSession {
   index: Index
 }
 
-export type Fate = 'next' | 'repeat' | 'gap' | 'expired'
+export type CommandFate = 'next' | 'repeat' | 'gap' | 'expired'
 
 export class SessionModel {
   readonly #limits: SessionLimits
@@ -30,11 +30,11 @@ export class SessionModel {
 
   /** True for evicted sessions, and for unknown ones that cannot be distinguished from an evicted one. */
   isExpired(session: string): boolean {
-    return !this.#known.has(session) && [...this.#evicted.values()].some((usedAt) => birthOf(session) <= usedAt)
+    return !this.#known.has(session) && [...this.#evicted.values()].some((usedAt) => sessionCreatedAt(session) <= usedAt)
   }
 
   /** Applies the next log entry and classifies its command. Null if it has no command. */
-  take({ index, time, body }: Entry): Fate | null {
+  take({ index, time, body }: Entry): CommandFate | null {
     this.#time = Math.max(this.#time, time)
     if (body.type === 'level') this.#level = Math.max(this.#level, body.level)
     const fate = body.type === 'command' ? this.#classify(body.command.header, index) : null
@@ -42,8 +42,8 @@ export class SessionModel {
     return fate
   }
 
-  #classify({ session, seq }: { readonly session: string; readonly seq: number }, index: Index): Fate {
-    const isAhead = this.#level > 1 && !this.#known.has(session) && birthOf(session) > this.#time
+  #classify({ session, seq }: { readonly session: string; readonly seq: number }, index: Index): CommandFate {
+    const isAhead = this.#level > 1 && !this.#known.has(session) && sessionCreatedAt(session) > this.#time
     if (this.isExpired(session) || isAhead) return 'expired'
     const last = this.#known.get(session)?.last ?? 0
     if (seq !== last + 1) return seq <= last ? 'repeat' : 'gap'

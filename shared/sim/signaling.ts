@@ -26,7 +26,7 @@ export class Signaling {
     if (this.isUp) this.#notifyState(transport)
   }
 
-  turn(isUp: boolean): void {
+  setUp(isUp: boolean): void {
     this.isUp = isUp
     for (const transport of this.#transports) {
       this.#notifyState(transport)
@@ -40,14 +40,14 @@ export class Signaling {
     for (const other of this.#transports) {
       if (other.station.tab === tab) continue
       this.#deliverLater(other, () => {
-        if (other.incoming.get(tab)?.isUp === true) other.hear((listener) => listener.left(tab))
+        if (other.incoming.get(tab)?.isUp === true) other.notify((listener) => listener.left(tab))
       })
     }
   }
 
   #notifyState(transport: SimTransport): void {
     const state = this.isUp ? 'up' : 'down'
-    this.#deliverLater(transport, () => transport.hear((listener) => listener.signaling(state)))
+    this.#deliverLater(transport, () => transport.notify((listener) => listener.signaling(state)))
   }
 
   #deliverLater(to: SimTransport, notify: () => void): void {

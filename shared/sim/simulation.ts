@@ -1,7 +1,7 @@
 /** The discrete-event loop. Events run one at a time in virtual time, and all promises settle between two events. */
 import type { Millis } from '../host/ports.ts'
 import { EventQueue } from './event-queue.ts'
-import type { Planned } from './event-queue.ts'
+import type { ScheduledEvent } from './event-queue.ts'
 import { Prng } from './prng.ts'
 
 /** A violated invariant. The seed reproduces it. */
@@ -65,11 +65,11 @@ export class Simulation {
     return `i${++this.#idCount}`
   }
 
-  at(time: Millis, run: () => void): Planned {
+  at(time: Millis, run: () => void): ScheduledEvent {
     return this.#queue.add(Math.max(time, this.now), run)
   }
 
-  after(delay: Millis, run: () => void): Planned {
+  after(delay: Millis, run: () => void): ScheduledEvent {
     return this.at(this.now + delay, run)
   }
 

@@ -19,7 +19,7 @@ interface ObservedCluster {
   readonly machines: readonly SimMachine[]
 }
 
-export class Losses {
+export class StorageFaults {
   readonly #cluster: ObservedCluster
   /** Nodes that were rolled back. They never run again. */
   readonly #rolledBack = new Set<NodeId>()
@@ -49,7 +49,7 @@ export class Losses {
   }
 
   /** True if these browsers' disks hold a majority of the voters of every configuration that may be in force among them. */
-  areEnough(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
+  holdMajority(machines: readonly SimMachine[], without: NodeId | null = null): boolean {
     const { invariants } = this.#cluster
     const all = machines.flatMap(({ storage }) => [...storage.journals.keys()])
     const stored = new Set(all.filter((node) => node !== without && !this.#rolledBack.has(node)))
@@ -61,7 +61,7 @@ export class Losses {
   /** Deletes everything that this browser stored. Does nothing and returns false if the cluster would lose its quorum for good. */
   wipe(machine: SimMachine): boolean {
     const others = this.#cluster.machines.filter((other) => other !== machine)
-    if (!this.areEnough(others) || !this.suit(this.#cluster.machines, others)) return false
+    if (!this.holdMajority(others) || !this.canProgress(this.#cluster.machines, others)) return false
     this.#cluster.oracle.wiped([...machine.storage.sessions.keys()])
     machine.wipe()
     return true
@@ -74,7 +74,7 @@ export class Losses {
       const last = lastStart(records)
       const remembered = machine.storage.nodes.get(node)?.incarnation ?? 0
       if (last === null || this.has(node) || remembered < last.incarnation) continue
-      if (!this.areEnough(machines, node) || !this.suit(machines, machines, node)) continue
+      if (!this.holdMajority(machines, node) || !this.canProgress(machines, machines, node)) continue
       for (const number of records.keys()) if (number >= last.number) records.delete(number)
       this.#rolledBack.add(node)
       return true
@@ -86,7 +86,7 @@ export class Losses {
    * True if every node in the running browsers can still reach a majority with these disks. A configuration change that is on few disks may
    * need a lost node, in which case all nodes wait until its disk is back.
    */
-  suit(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
+  canProgress(running: readonly SimMachine[], disks: readonly SimMachine[], without: NodeId | null = null): boolean {
     const stored = new Set(disks.flatMap(({ storage }) => [...storage.journals.keys()]).filter((node) => node !== without))
     const nodesRunning = running.flatMap(({ pages }) => pages.flatMap(({ nodes }): readonly RaftNode[] => nodes))
     return nodesRunning.every((node) => isMajority(configurationOf(node), stored))

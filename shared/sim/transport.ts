@@ -1,6 +1,6 @@
 /** The Transport port over the simulated network. Each page has one, with a lane to and from every other page. */
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../host/ports.ts'
-import type { Planned } from './event-queue.ts'
+import type { ScheduledEvent } from './event-queue.ts'
 import type { Message } from '../raft/messages.ts'
 import { decodeFrame } from '../wire/envelope.ts'
 
@@ -30,15 +30,15 @@ export interface Lane {
   /** The two pages have connected before, so they no longer need the signaling server. */
   hasMet: boolean
   /** The sender's newest HELLO that has arrived or is in flight. */
-  told: Uint8Array | null
+  sentHello: Uint8Array | null
   /** Frames of an older generation are lost. */
   generation: number
   /** Arrival time of the last in-order frame. */
   lastAt: Millis
-  greeting: Planned | null
-  silence: Planned | null
+  greeting: ScheduledEvent | null
+  silence: ScheduledEvent | null
   /** The timeout with which the `silence` timer was started. */
-  patience: Millis
+  silenceTimeout: Millis
 }
 
 /** A simulated network, as pages and the fault injector use it. */
@@ -46,7 +46,7 @@ export interface SimulationNetwork {
   /** Creates the transport of a page that is opening. */
   transport(station: Station, clock: Clock): Transport
   /** Re-evaluates all links. Call it whenever reachability has changed. */
-  look(): void
+  updateLinks(): void
   block(barrier: Barrier): void
   /** Delays the frames that match the barrier. */
   clog(barrier: Barrier, delay: Millis): void
@@ -61,10 +61,10 @@ export interface SimulationNetwork {
 export interface Medium {
   join(transport: SimTransport): void
   send(from: SimTransport, tab: TabId, message: Uint8Array): void
-  tell(from: SimTransport): void
+  helloChanged(from: SimTransport): void
   farewell(from: SimTransport, frames: ReadonlyMap<TabId, Uint8Array>): void
   refuse(from: SimTransport, tab: TabId, reason: string): void
-  look(): void
+  updateLinks(): void
 }
 
 export class SimTransport implements Transport {
@@ -88,7 +88,7 @@ export class SimTransport implements Transport {
   }
 
   /** True if the page is running and answers pings. */
-  get isSpeaking(): boolean {
+  get answersPings(): boolean {
     return this.#listener !== null && !this.#isClosed && this.station.isAlive && !this.station.isFrozen
   }
 
@@ -98,7 +98,7 @@ export class SimTransport implements Transport {
 
   setHello(hello: Uint8Array): void {
     this.hello = hello.slice()
-    if (this.#listener !== null) this.#network.tell(this)
+    if (this.#listener !== null) this.#network.helloChanged(this)
   }
 
   send(tab: TabId, message: Uint8Array): void {
@@ -108,7 +108,7 @@ export class SimTransport implements Transport {
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
     this.#network.farewell(this, new Map(frames.map(({ tab, message }) => [tab, message])))
     this.#isClosed = true
-    this.#network.look()
+    this.#network.updateLinks()
   }
 
   refuse(tab: TabId, reason: string): void {
@@ -123,17 +123,17 @@ export class SimTransport implements Transport {
   cut(tabs: readonly TabId[]): void {
     this.resting = new Set()
     this.cutOff = new Set([...this.cutOff, ...tabs])
-    this.#network.look()
+    this.#network.updateLinks()
   }
 
   heal(): void {
     this.cutOff = new Set()
-    this.#network.look()
+    this.#network.updateLinks()
   }
 
   rest(tabs: readonly TabId[]): void {
     this.resting = new Set(tabs)
-    this.#network.look()
+    this.#network.updateLinks()
   }
 
   close(): void {
@@ -141,7 +141,7 @@ export class SimTransport implements Transport {
   }
 
   /** Calls the transport's listener, unless the page is gone. All calls into the code under test go through here. */
-  hear(call: (listener: TransportListener) => void): void {
+  notify(call: (listener: TransportListener) => void): void {
     if (this.#listener !== null && !this.isGone) call(this.#listener)
   }
 }
@@ -154,12 +154,12 @@ export function laneBetween(from: SimTransport, to: SimTransport, delay: Millis)
     isUp: false,
     isGreeted: false,
     hasMet: false,
-    told: null,
+    sentHello: null,
     generation: 0,
     lastAt: 0,
     greeting: null,
     silence: null,
-    patience: 0,
+    silenceTimeout: 0,
   }
 }
 
@@ -169,7 +169,7 @@ export function lostAfter({ from, to }: Lane): Millis {
 }
 
 /** Takes a lane down. Frames in flight are lost. */
-export function fallSilent(lane: Lane): void {
+export function resetLane(lane: Lane): void {
   lane.isUp = false
   lane.isGreeted = false
   lane.generation++
@@ -179,7 +179,7 @@ export function fallSilent(lane: Lane): void {
 }
 
 /** Cancels a scheduled event. Returns null, for clearing the field that held it. */
-export function off(planned: { run: (() => void) | null }): null {
+export function cancelEvent(planned: { run: (() => void) | null }): null {
   planned.run = null
   return null
 }
@@ -187,7 +187,7 @@ export function off(planned: { run: (() => void) | null }): null {
 // Decoding of traffic, for the checkers.
 
 /** The Raft messages in a frame. Empty for other kinds of frame. */
-export function overhear(bytes: Uint8Array): readonly Message[] {
+export function messagesInFrame(bytes: Uint8Array): readonly Message[] {
   const frame = decodeFrame(bytes)
   return frame.ok ? frame.value.messages : []
 }

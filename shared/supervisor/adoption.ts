@@ -21,7 +21,7 @@ export function compareLogs(
   return a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 }
 
-export interface AdoptionScene {
+export interface AdoptionInput {
   readonly configuration: Configuration
   readonly hosted: readonly NodeId[]
   /** Voters that a connected tab hosts. */
@@ -47,7 +47,7 @@ export interface AdoptionScene {
  * knows more. After a long leaderless period, picks one more node per call: it may have missing entries, and the configuration known here
  * may be outdated.
  */
-export function nodesToAdopt(input: AdoptionScene): readonly NodeId[] {
+export function nodesToAdopt(input: AdoptionInput): readonly NodeId[] {
   const { configuration, votersByAny, membersByAny, hosted, linked, held, newest, isUrgent, trustsHeld, stored } = input
   const voters = configuration.voters.map(({ node }) => node)
   const isHere = (node: NodeId): boolean => hosted.includes(node) || linked.includes(node)
@@ -92,7 +92,7 @@ const LEADERLESS_MS = 3_000
 const FROZEN_AFTER = 8
 
 /** `age`: the time since the page was opened. */
-export function patienceOf({ main, options, routes }: Host, age: Millis): Millis {
+export function adoptionDelay({ main, options, routes }: Host, age: Millis): Millis {
   const configuration = main === null ? NO_CONFIGURATION : configurationOf(main)
   if (isAllHere(configuration, options.machine)) return DELAYS.allHere
   if (configuration.voters.length === 0 && routes.peers.some(({ hello }) => hello.hosted.length > 0)) return DELAYS.newcomer

@@ -1,5 +1,5 @@
 /** Creates nodes: the first node of a cluster, or one that joins. Each is persisted and added to the registry before it runs. */
-import { mint, store } from '../host/node-start.ts'
+import { createEmptyNode, store } from '../host/node-start.ts'
 import type { OpenedNode, NodeIdentity } from '../host/node-start.ts'
 import type { Disk, MachineId, NodeId, Result, SaveError } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
@@ -15,7 +15,7 @@ import type { SupervisorOptions } from './options.ts'
  * durable before any peer learns of it. The old cluster is not changed; its members merge their logs later. Returns null if the replica has
  * stopped or applied nothing. `tail`: the last applied entries, whose commands stay in the log.
  */
-export async function beginWith(
+export async function createSeededNode(
   disk: Disk,
   identity: NodeIdentity,
   state: HostedReplica<unknown>,
@@ -42,7 +42,7 @@ type Browser = Pick<SupervisorOptions, 'clock' | 'disk' | 'locks' | 'randomId' |
  * Generates ids for a cluster's first node, stores it through `create`, and adds it to the registry. Null if `create` stored nothing, and
  * for guests. `epoch`: see `NodeRecord`; absent for the first cluster.
  */
-export async function storeFounder(
+export async function storeFirstNode(
   { clock, locks, randomId, registry, room }: Browser,
   { cluster, epoch }: { readonly cluster: ClusterId; readonly epoch?: number },
   create: (identity: NodeIdentity) => Promise<Result<OpenedNode, SaveError> | null>,
@@ -64,7 +64,7 @@ export async function storeFounder(
 }
 
 /** Creates and registers a node that will join an existing cluster. */
-export async function mintMember(
+export async function createJoiningNode(
   options: SupervisorOptions,
   held: HeldLocks,
   machine: MachineId,
@@ -73,7 +73,7 @@ export async function mintMember(
   const { disk, locks, registry, room, randomId, clock, epoch } = options
   const node = randomId()
   if (locks !== null && !(await held.take(nodeLock(node), 0))) throw new Error('could not take the lock of a new node')
-  const created = await mint(disk, { node, machine, cluster, nonce: randomId(), at: clock.wall() })
+  const created = await createEmptyNode(disk, { node, machine, cluster, nonce: randomId(), at: clock.wall() })
   if (!created.ok) return created
   const place = epoch === undefined ? {} : { cluster, epoch }
   if (locks !== null) await registry.putNode({ node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, ...place })

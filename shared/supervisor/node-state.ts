@@ -32,13 +32,13 @@ export function stateOf({ retired, isCopied, isIn, cluster, clashes }: NodeRecor
 }
 
 /** The records of nodes in one of these states. `here`: see `stateOf`. */
-export function nodesThatAre(states: readonly NodeState[], records: readonly NodeRecord[], here?: ClusterId | null): readonly NodeRecord[] {
+export function nodesInState(states: readonly NodeState[], records: readonly NodeRecord[], here?: ClusterId | null): readonly NodeRecord[] {
   return records.filter((record) => states.includes(stateOf(record, here)))
 }
 
 /** This browser's most recent cluster, and how many it was in before. `cluster` is undefined if all usable nodes are in one cluster. */
-export function latest(records: readonly NodeRecord[]): { readonly cluster: ClusterId | undefined; readonly epoch: number } {
-  const usable = nodesThatAre(['usable'], records)
+export function latestCluster(records: readonly NodeRecord[]): { readonly cluster: ClusterId | undefined; readonly epoch: number } {
+  const usable = nodesInState(['usable'], records)
   const newest = usable
     .filter(({ cluster }) => cluster !== undefined)
     .toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0) || b.lastIndex - a.lastIndex)[0]

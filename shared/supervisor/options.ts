@@ -39,7 +39,7 @@ export interface SupervisorOptions extends SupervisorPorts {
   /** The cluster to open. Undefined if this browser knows only one. */
   readonly cluster?: ClusterId | undefined
   /** A connected tab belongs to `cluster`, so join it if none of its nodes is stored here. */
-  readonly isInTouch?: boolean | undefined
+  readonly hasPeerInCluster?: boolean | undefined
   /** How many clusters of the list this browser was in before. Undefined if it knows only one. */
   readonly epoch?: number | undefined
   /** The peer that is asked to force a new cluster, because the user decided so in this tab, which has no log. */
@@ -53,7 +53,7 @@ export interface SupervisorOptions extends SupervisorPorts {
 }
 
 /** A supervisor's replica and its special commands. `R` is the type of results. */
-export interface ReplicaSetup<R, M extends HostedReplica<R>> extends Watch<R> {
+export interface ReplicaSetup<R, M extends HostedReplica<R>> extends SupervisorEvents<R> {
   /** The replica in its initial state, before any command. */
   readonly replica: M
   /** A no-op command, which takes the place of a lost one. */
@@ -61,13 +61,13 @@ export interface ReplicaSetup<R, M extends HostedReplica<R>> extends Watch<R> {
   /** The result of a command that is too large for a log entry. */
   readonly tooLong: R
   /** A short label for a command. Empty if the bytes are not a command. */
-  readonly wordsOf: (bytes: Uint8Array) => string
+  readonly labelOf: (bytes: Uint8Array) => string
 }
 
 /** Events for the supervisor's owner, besides the general change notification. */
-export interface Watch<R> {
+export interface SupervisorEvents<R> {
   /** Called with the result of each of this tab's commands, including those from before a reload. */
-  readonly settled?: (command: PendingCommand, result: R) => void
+  readonly handleResult?: (command: PendingCommand, result: R) => void
   /** Every transition of every node hosted here, within its step. Must not call back. */
   readonly transition?: ((transition: Transition) => void) | undefined
 }
@@ -91,6 +91,6 @@ export type WhyStopped =
   | { readonly why: 'storage'; readonly error: SaveError }
 
 /** The stop reason for a failure of the database or the locks. No node may run without them. */
-export function unanswered(error: unknown): WhyStopped {
+export function storageFailure(error: unknown): WhyStopped {
   return { why: 'storage', error: { type: 'aborted', why: String(error) } }
 }

@@ -7,11 +7,11 @@ import type { ClusterId } from '../wire/envelope.ts'
 import type { Damage } from '../wire/journal-replay.ts'
 import { reopen } from '../host/node-start.ts'
 import type { OpenedNode } from '../host/node-start.ts'
-import { candidates, compareLogs, isAllHere, nodesToAdopt, type AdoptionScene, type AdoptionTimer } from './adoption.ts'
+import { candidates, compareLogs, isAllHere, nodesToAdopt, type AdoptionInput, type AdoptionTimer } from './adoption.ts'
 import { nodeLock } from './held-locks.ts'
 import type { HeldLocks } from './held-locks.ts'
 import { lastOf } from './stored-log.ts'
-import { nodesThatAre } from './node-state.ts'
+import { nodesInState } from './node-state.ts'
 import type { SupervisorOptions, WhyStopped } from './options.ts'
 import type { NodeRecord } from './ports.ts'
 import { termsToSkip } from './term-skip.ts'
@@ -21,9 +21,9 @@ export const RELOAD_MS = 2_000
 
 export interface OpenedOrphans {
   /** The nodes that were opened, the one with the newest log first. */
-  readonly alive: readonly OpenedNode[]
+  readonly nodes: readonly OpenedNode[]
   /** Set if a journal is damaged or the disk failed. No other node may then take that node's place. */
-  readonly trouble: WhyStopped | null
+  readonly failure: WhyStopped | null
 }
 
 /** `first` is enough to show the list. `more` is opened in the background. */
@@ -32,12 +32,12 @@ interface AtStart {
   readonly more: (() => Promise<OpenedOrphans>) | null
 }
 
-interface Needed extends Omit<AdoptionScene, 'held' | 'stored'> {
+interface Needed extends Omit<AdoptionInput, 'held' | 'stored'> {
   /** The cluster of the nodes hosted here. Null if there are none. */
   readonly cluster: ClusterId | null
 }
 
-const NONE: OpenedOrphans = { alive: [], trouble: null }
+const NONE: OpenedOrphans = { nodes: [], failure: null }
 
 export class Orphans {
   readonly #options: SupervisorOptions
@@ -60,14 +60,14 @@ export class Orphans {
     const mine = remembered.get(room)
     const usable = this.#usable(stored)
     const first = await this.#openFirst(candidates(usable, mine), mine)
-    const [alive] = first.alive
+    const [alive] = first.nodes
     const configuration = alive && configurationsIn(alive.saved.entries, alive.saved.compaction?.snapshot).at(-1)?.configuration
     if (alive === undefined || configuration === undefined) return { first, more: null }
     const newer = usable.filter((record) => compareLogs(record, lastOf(alive.saved)) > 0)
     if (!isAllHere(configuration, machine)) {
       const newest = await this.#openFirst(candidates(newer, null), null)
-      const alsoOpened = await this.#onlyOf(alive.saved.cluster, newest.alive, stored)
-      return { first: { ...newest, alive: byLog([alive, ...alsoOpened]) }, more: null }
+      const alsoOpened = await this.#onlyOf(alive.saved.cluster, newest.nodes, stored)
+      return { first: { ...newest, nodes: byLog([alive, ...alsoOpened]) }, more: null }
     }
     const hosted = [alive.saved.node]
     const { cluster } = alive.saved
@@ -76,7 +76,7 @@ export class Orphans {
     if (newer.length === 0) return { first, more }
     // Wait for the newer nodes, so that a state known to be stale is never shown.
     const others = await more()
-    return { first: { ...others, alive: byLog([alive, ...others.alive]) }, more: null }
+    return { first: { ...others, nodes: byLog([alive, ...others.nodes]) }, more: null }
   }
 
   /** Opens as many free voters as a majority needs, in addition to connected nodes and those whose locks are held. */
@@ -87,9 +87,9 @@ export class Orphans {
     const stored = this.#usable(all)
     const records = nodesToAdopt({ ...needed, held, stored }).map((node) => stored.find((one) => one.node === node)!)
     const opened = await Promise.all(records.map((record) => this.#open(record, 0)))
-    const started = opened.flatMap(({ alive }) => alive)
+    const started = opened.flatMap(({ nodes: alive }) => alive)
     const alive = needed.cluster === null ? started : await this.#onlyOf(needed.cluster, started, stored)
-    return { alive, trouble: opened.findLast(({ trouble: failure }) => failure !== null)?.trouble ?? null }
+    return { nodes: alive, failure: opened.findLast(({ failure }) => failure !== null)?.failure ?? null }
   }
 
   /** Closes the nodes of other clusters again, because nodes of two clusters never run in one tab. */
@@ -110,13 +110,13 @@ export class Orphans {
   #usable(stored: readonly NodeRecord[]): readonly NodeRecord[] {
     const { cluster } = this.#options
     const here = cluster ?? this.#cluster() ?? undefined
-    return nodesThatAre(cluster === undefined ? ['usable', 'unplaced'] : ['usable'], stored, here)
+    return nodesInState(cluster === undefined ? ['usable', 'unplaced'] : ['usable'], stored, here)
   }
 
   async #openFirst(records: readonly NodeRecord[], mine: NodeId | null): Promise<OpenedOrphans> {
     for (const record of records) {
       const opened = await this.#open(record, record.node === mine ? RELOAD_MS : 0)
-      if (opened.alive.length > 0 || opened.trouble !== null) return opened
+      if (opened.nodes.length > 0 || opened.failure !== null) return opened
     }
     return NONE
   }
@@ -134,7 +134,7 @@ export class Orphans {
     const opened = await reopen(disk, node, randomId(), record.incarnation, (saved) =>
       recovery === undefined ? 0 : termsToSkip(saved, this.#options),
     )
-    if (opened.ok) return { alive: [opened.value], trouble: null }
+    if (opened.ok) return { nodes: [opened.value], failure: null }
     this.#held.release(nodeLock(node))
     const { error } = opened
     switch (error.type) {
@@ -147,7 +147,7 @@ export class Orphans {
       case 'full':
       case 'lost':
       case 'aborted':
-        return { alive: [], trouble: { why: 'storage', error } }
+        return { nodes: [], failure: { why: 'storage', error } }
     }
   }
 
@@ -158,7 +158,7 @@ export class Orphans {
   async #retire(record: NodeRecord, damage: Damage): Promise<OpenedOrphans> {
     const isCopied = damage.type === 'rolled-back' || record.isCopied
     await this.#options.registry.putNode({ ...record, lastTerm: 0, lastIndex: 0, retired: true, isCopied })
-    return { alive: [], trouble: damage.type === 'retired' ? null : { why: 'damaged', node: record.node, damage } }
+    return { nodes: [], failure: damage.type === 'retired' ? null : { why: 'damaged', node: record.node, damage } }
   }
 }
 

@@ -5,7 +5,7 @@ import type { HostedReplica } from '../host/hosted-replica.ts'
 import { sessionLock, type HeldLocks } from './held-locks.ts'
 import type { SupervisorOptions } from './options.ts'
 import { TIMES } from '../limits.ts'
-import { lackOf, type StorageError } from './storage-errors.ts'
+import { storageErrorOf, type StorageError } from './storage-errors.ts'
 import { NotStored } from './ports.ts'
 
 /** The outbox is also polled, because a tab may close without ever having been connected to this one. */
@@ -107,7 +107,7 @@ export class OutboxWriter implements CommandStore {
   }
 
   /** Writes all commands that are not agreed yet, without delay. */
-  keep(): void {
+  flush(): void {
     const { outbox, room } = this.#options
     const due = this.#unwritten.filter(({ session, seq }) => seq > (this.#settled.get(session) ?? 0))
     this.#unwritten = []
@@ -132,13 +132,13 @@ export class OutboxWriter implements CommandStore {
 
   #afterWrite(error: unknown): void {
     this.#isWriting = false
-    this.#onStorageError(error instanceof NotStored ? lackOf(error.reason) : null)
+    this.#onStorageError(error instanceof NotStored ? storageErrorOf(error.reason) : null)
     if (this.#unwritten.length > 0) this.#scheduleFlush(error === null ? WRITE_DELAY_MS : TIMES.storeAgain)
   }
 
   #scheduleFlush(ms: Millis): void {
     const { clock } = this.#options
-    clock.wake(clock.now() + ms, () => this.#isWriting || this.keep())
+    clock.wake(clock.now() + ms, () => this.#isWriting || this.flush())
   }
 
   #clear(): void {

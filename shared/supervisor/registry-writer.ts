@@ -18,23 +18,23 @@ export class RegistryWriter {
     this.#host = host
   }
 
-  look(now: Millis): void {
+  tick(now: Millis): void {
     if (now - this.#writtenAt < WRITE_INTERVAL_MS) return
     this.#writtenAt = now
-    this.keep()
+    this.flush()
   }
 
   /** Writes all changes at once. */
-  keep(): void {
+  flush(): void {
     for (const { id: node, log, isContradicted } of this.#host.hosted) {
       // A diverged node must not run again, but its log is still to be reconciled.
       const state = isContradicted && this.#options.recovery !== undefined ? { retired: true, isCopied: true } : { retired: false }
-      this.note({ node, lastTerm: log.lastTerm, lastIndex: log.lastIndex, ...state })
+      this.write({ node, lastTerm: log.lastTerm, lastIndex: log.lastIndex, ...state })
     }
   }
 
   /** Writes one record if it has changed. Records are only hints, so a failed write is tolerated. */
-  note(hint: Omit<NodeRecord, 'room' | 'incarnation'>): void {
+  write(hint: Omit<NodeRecord, 'room' | 'incarnation'>): void {
     const { registry, room, epoch } = this.#options
     const place = epoch === undefined ? {} : { cluster: this.#host.cluster ?? undefined, epoch }
     const record = { ...hint, room, incarnation: this.#host.routes.startedAs(hint.node), ...place }

@@ -4,7 +4,7 @@ import type { SaveError } from '../host/ports.ts'
 /** `full`: the quota is exhausted. `lost`: the browser closed its databases. Both can be temporary, and stored data is not damaged. */
 export type StorageError = Extract<SaveError['type'], 'full' | 'lost'>
 
-export function lackOf(error: SaveError): StorageError | null {
+export function storageErrorOf(error: SaveError): StorageError | null {
   return error.type === 'full' || error.type === 'lost' ? error.type : null
 }
 
@@ -23,7 +23,7 @@ export class StorageErrors {
   }
 
   /** Sets a writer's current error. Null: its write succeeded, or it has nothing left to write. */
-  note(writer: string, error: StorageError | null): void {
+  set(writer: string, error: StorageError | null): void {
     if ((this.#known.get(writer) ?? null) === error) return
     if (error === null) this.#known.delete(writer)
     else this.#known.set(writer, error)

@@ -51,7 +51,7 @@ export function agreedLog(replayed: Replayed): StoredLog {
  * Applies the whole log to `empty`, a fresh replica. That includes entries not known to be committed, because other tabs may have seen them
  * agreed. Null if this build cannot apply the log, because a newer build wrote it.
  */
-export function afterLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
+export function replayLog<M extends HostedReplica<unknown>>(empty: M, { snapshot, entries }: StoredLog): M | null {
   if (snapshot !== null && !empty.restore(snapshot.bytes)) return null
   const left = entries.filter(({ index }) => index > empty.lastApplied)
   const batch = { first: left[0]?.index ?? 0, last: left.at(-1)?.index ?? 0 }

@@ -8,18 +8,18 @@ import { Proposals, type Submitted } from '../host/proposals.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { statusOf, type Status } from '../host/status.ts'
 import { LIMITS } from '../limits.ts'
-import { birthOf, ownerFor, sessionName } from '../replica/session-name.ts'
+import { sessionCreatedAt, ownerFor, sessionName } from '../replica/session-name.ts'
 import type { OpenedNode } from '../host/node-start.ts'
 import { ClosedTabWatcher } from './closed-tab-watcher.ts'
 import { HeldLocks, nodeLock, sessionLock, tabLock } from './held-locks.ts'
-import { mintMember } from './create-node.ts'
+import { createJoiningNode } from './create-node.ts'
 import { OutboxWriter, AbandonedSessions } from './outbox.ts'
 import { StorageErrors, type StorageError } from './storage-errors.ts'
 import { RegistryWriter } from './registry-writer.ts'
-import { unanswered, type ReplicaSetup, type SupervisorOptions, type Phase, type WhyStopped } from './options.ts'
+import { storageFailure, type ReplicaSetup, type SupervisorOptions, type Phase, type WhyStopped } from './options.ts'
 import { neededBy, Orphans, RELOAD_MS, type OpenedOrphans } from './orphans.ts'
 import type { NodeRecord, Person } from './ports.ts'
-import { patienceOf, AdoptionTimer } from './adoption.ts'
+import { adoptionDelay, AdoptionTimer } from './adoption.ts'
 
 const TICK_MS = 250
 const SLEPT_MS = 2_500
@@ -61,7 +61,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
 
   private constructor(options: SupervisorOptions, identity: TabIdentity, setup: ReplicaSetup<R, M>, changed: () => void) {
     const { machine, person, session, held } = identity
-    const { replica, wordsOf: words } = setup
+    const { replica, labelOf: words } = setup
     this.#options = options
     this.#changed = changed
     this.#identity = identity
@@ -71,18 +71,18 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#openedAt = options.clock.now()
     this.replica = replica
     this.#tooLong = setup.tooLong
-    this.#store = new OutboxWriter(options, (error) => this.#storageErrors.note('outbox', error))
-    this.proposals = new Proposals(session, this.#store, setup.filler, setup.settled, (bytes) => replica.reworded(bytes))
+    this.#store = new OutboxWriter(options, (error) => this.#storageErrors.set('outbox', error))
+    this.proposals = new Proposals(session, this.#store, setup.filler, setup.handleResult, (bytes) => replica.reworded(bytes))
     this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
-      options.isInTouch === true ? (options.cluster ?? null) : null,
+      options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
       { ...options, machine, person, words, votes: options.locks !== null, replica, proposals: this.proposals },
       {
         changed,
         clusterDiscovered: () => void this.#join(),
         removed: (node) => this.host.remove(node),
         stopped: (node, stopped) => this.#handleStopped(node, stopped),
-        waits: (node, error) => this.#storageErrors.note(node, error),
+        waits: (node, error) => this.#storageErrors.set(node, error),
         transition: setup.transition,
       },
     )
@@ -126,7 +126,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const { person, held } = before.#identity
     // Date the session no earlier than the previous cluster's time, or a cluster that has expired sessions could treat it as expired. If
     // the new cluster's log time is behind, commands wait until it has been advanced.
-    const time = Math.max(before.replica.time, birthOf(before.proposals.session))
+    const time = Math.max(before.replica.time, sessionCreatedAt(before.proposals.session))
     // Use a new owner name too: two clusters may have the same log time, and the session names would then collide.
     const session = sessionName(time, ownerFor(person.id, options.randomId()))
     const supervisor = new NodeSupervisor(options, { ...before.#identity, session }, setup, changed)
@@ -147,7 +147,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   }
 
   /** Why the browser cannot store edits now, so that they could be lost with this tab. Null while storage works. */
-  get lack(): StorageError | null {
+  get storageError(): StorageError | null {
     return this.#storageErrors.worst
   }
 
@@ -178,10 +178,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (this.#hasLeft) return
     this.#hasLeft = true
     this.#closedTabs.end()
-    this.#registryWriter.keep()
+    this.#registryWriter.flush()
     const nodes = this.host.hosted
     this.host.leave(isForGood)
-    this.#store.keep()
+    this.#store.flush()
     this.#options.locks?.answerFor([])
     if (isForGood) this.#held.releaseAll()
     else for (const { id } of nodes) this.#held.release(nodeLock(id))
@@ -191,7 +191,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     try {
       await this.#openStored(remembered)
     } catch (error) {
-      this.#setPhase({ at: 'stopped', why: unanswered(error) })
+      this.#setPhase({ at: 'stopped', why: storageFailure(error) })
     }
     if (this.#hasLeft) return
     this.#tick(0)
@@ -204,7 +204,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
       // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are awaited here.
       const { machine } = this.host.options
       const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, stored), this.#takeOverSessions()])
-      this.#hadStored = first.alive.length > 0
+      this.#hadStored = first.nodes.length > 0
       this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)
     }
@@ -218,15 +218,15 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (cluster === null || this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
     this.#setPhase({ at: 'here' })
     try {
-      const created = await mintMember(this.#options, this.#held, this.host.options.machine, cluster)
+      const created = await createJoiningNode(this.#options, this.#held, this.host.options.machine, cluster)
       if (created.ok) this.#hostNode(created.value)
       else this.#setPhase({ at: 'stopped', why: { why: 'storage', error: created.error } })
     } catch (error) {
-      this.#setPhase({ at: 'stopped', why: unanswered(error) })
+      this.#setPhase({ at: 'stopped', why: storageFailure(error) })
     }
   }
 
-  #hostOrphans({ alive, trouble: failure }: OpenedOrphans): void {
+  #hostOrphans({ nodes: alive, failure }: OpenedOrphans): void {
     for (const one of alive) this.#hostNode(one)
     if (failure !== null && this.host.main === null) this.#setPhase({ at: 'stopped', why: failure })
   }
@@ -251,7 +251,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (stopped.why === 'left') return
     // A node that was started elsewhere must never run again under this id. After a broken invariant it may, because that step was never
     // saved.
-    if (stopped.why === 'copied') this.#registryWriter.note({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
+    if (stopped.why === 'copied') this.#registryWriter.write({ node, lastTerm: 0, lastIndex: 0, retired: true, isCopied: true })
     if (this.host.main === null) this.#setPhase({ at: 'stopped', why: stopped })
     else this.#changed()
   }
@@ -270,10 +270,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const { leftAt } = this.#closedTabs
     // A tab that has just closed may be reloading, so wait before taking over its node and its commands.
     const sinceOneLeft = now - leftAt
-    if (this.#adoptionTimer.isDue(now, this.status, patienceOf(this.host, now - this.#openedAt), sinceOneLeft)) void this.#adopt()
+    if (this.#adoptionTimer.isDue(now, this.status, adoptionDelay(this.host, now - this.#openedAt), sinceOneLeft)) void this.#adopt()
     if (main === null) return
     if (this.#sessions.isDue(now, leftAt) && sinceOneLeft >= RELOAD_MS) void this.#takeOverSessions()
-    this.#registryWriter.look(now)
+    this.#registryWriter.tick(now)
   }
 
   /** Opens the nodes that closed tabs of this machine left behind, if they are needed. */
@@ -283,7 +283,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     const hadNone = this.host.main === null
     try {
       const opened = await open()
-      this.#hadStored ||= hadNone && opened.alive.length > 0
+      this.#hadStored ||= hadNone && opened.nodes.length > 0
       this.#hostOrphans(opened)
       if (this.#phase.at === 'looking' && this.host.main !== null) this.#setPhase({ at: 'here' })
     } catch {

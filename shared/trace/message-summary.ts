@@ -3,7 +3,7 @@ import type { Message } from '../raft/messages.ts'
 import type { Command, Millis } from '../raft/types.ts'
 import type { MessageSummary } from './types.ts'
 
-export function noteOf(message: Message): MessageSummary {
+export function summarizeMessage(message: Message): MessageSummary {
   const { type, from, to, term } = message
   return { type, from, to, term, key: keyOf(message), entries: entriesIn(message), yes: answerIn(message) }
 }

@@ -11,10 +11,10 @@ export const CELLS_MAX = 50
 export const UNKNOWN_LOG: NodeView['log'] = { first: 0, cells: [] }
 
 /** Describes the bytes of a command in a word or two. */
-export type Words = (bytes: Uint8Array) => string
+export type CommandLabeler = (bytes: Uint8Array) => string
 
 /** The full view of a node. `deadline` is by the node's own clock. */
-export function portraitOf(node: RaftNode, label: Words): NodeView {
+export function nodeViewOf(node: RaftNode, label: CommandLabeler): NodeView {
   const first = firstDrawn(node)
   return {
     role: node.role.name,
@@ -33,7 +33,7 @@ export function portraitOf(node: RaftNode, label: Words): NodeView {
  * The view fields that a step changed; empty if none. `log` holds the entries from the first changed one on. `isLogAnew` is set if
  * displayed entries were compacted, in which case the whole log is replaced.
  */
-export function changesOf(before: RaftNode, after: RaftNode, label: Words): { now: Partial<NodeView>; isLogAnew: boolean } {
+export function changesOf(before: RaftNode, after: RaftNode, label: CommandLabeler): { now: Partial<NodeView>; isLogAnew: boolean } {
   const now: { -readonly [K in keyof NodeView]?: NodeView[K] } = {}
   if (after.role.name !== before.role.name) now.role = after.role.name
   if (after.currentTerm !== before.currentTerm) now.term = after.currentTerm
@@ -54,7 +54,7 @@ export function changesOf(before: RaftNode, after: RaftNode, label: Words): { no
 }
 
 /** True if the event is a node's full state, sent to a new subscriber, and not the record of a step. */
-export function isPortrait({ heard, said, now }: Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>): boolean {
+export function isFullState({ heard, said, now }: Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>): boolean {
   return heard.length + said.length === 0 && now.role !== undefined && now.voters !== undefined && now.log !== undefined
 }
 
@@ -62,11 +62,11 @@ function firstDrawn({ log }: RaftNode): Index {
   return Math.max(log.base.index, log.lastIndex - CELLS_MAX) + 1
 }
 
-function cellsFrom({ log }: RaftNode, first: Index, label: Words): readonly Cell[] {
+function cellsFrom({ log }: RaftNode, first: Index, label: CommandLabeler): readonly Cell[] {
   return log.slice(first).map((entry) => cellOf(entry, label))
 }
 
-function cellOf({ term, body }: Entry, label: Words): Cell {
+function cellOf({ term, body }: Entry, label: CommandLabeler): Cell {
   if (body.type !== 'command') return { term, kind: body.type, edit: null, text: '' }
   const { header, bytes } = body.command
   return { term, kind: body.type, edit: `${header.session}.${header.seq}`, text: label(bytes) }

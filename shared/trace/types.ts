@@ -65,7 +65,7 @@ export type Event = { readonly at: Millis } & (
   | { readonly is: 'deed'; readonly deed: UserAction }
 )
 
-export type TurnEvent = Extract<Event, { is: 'turn' }>
+export type StepEvent = Extract<Event, { is: 'turn' }>
 
 export interface Participant {
   readonly node: NodeId

@@ -12,7 +12,7 @@ import * as field from './fields.ts'
 export interface Format<T> {
   /** The number of fields. */
   readonly size: number
-  readonly like: Like
+  readonly like: FormatShape
   put(to: unknown[], value: T): void
   /** Reads the fields from index `at` on. Throws `Unreadable` with `name` as the field's name. */
   take(from: readonly unknown[], at: number, name: string): T
@@ -23,7 +23,7 @@ type Fields = Readonly<Record<string, Format<unknown>>>
 export type Row<F extends Fields> = { readonly [K in keyof F]: Of<F[K]> }
 
 /** Describes a format's structure, so that tests can generate values. `own` is a hand-written format. */
-export type Like =
+export type FormatShape =
   | { readonly is: 'number' | 'text' | 'bytes'; readonly from?: number; readonly most: number }
   | { readonly is: 'time' | 'bool' | 'id' | 'cluster' | 'own' }
   | { readonly is: 'choice'; readonly of: readonly unknown[] }
@@ -34,7 +34,7 @@ export type Like =
   | { readonly is: 'entries'; readonly of: Format<unknown>; readonly previous: (value: never) => number }
 
 /** A single field. Without `pack`, the value is packed as it is. */
-export function one<T>(like: Like, read: (value: unknown, name: string) => T, pack?: (value: T) => unknown): Format<T> {
+export function one<T>(like: FormatShape, read: (value: unknown, name: string) => T, pack?: (value: T) => unknown): Format<T> {
   return {
     size: 1,
     like,

@@ -1,6 +1,6 @@
 /** The bytes of a command: [version, value]. The list defines and checks the value. */
 import { LIMITS } from '../limits.ts'
-import { fields, reading, version } from './fields.ts'
+import { fields, decodeWith, version } from './fields.ts'
 import { pack } from './msgpack.ts'
 import type { Result, WireError } from './result.ts'
 
@@ -13,7 +13,7 @@ export function packCommand(value: unknown): Uint8Array {
 
 /** Decodes a command's value. Never throws. */
 export function unpackCommand(bytes: Uint8Array): Result<unknown, WireError> {
-  return reading(bytes, LIMITS.entryBytes, readCommand)
+  return decodeWith(bytes, LIMITS.entryBytes, readCommand)
 }
 
 function readCommand(value: unknown): unknown {

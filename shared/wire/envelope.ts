@@ -7,7 +7,7 @@ import { LIMITS } from '../limits.ts'
 import type { Message } from '../raft/messages.ts'
 import { clusterBytes, clusterText, type ClusterId } from './fields.ts'
 import { FRAME_KINDS, type FrameKind } from './frame-kinds.ts'
-import { decodeMessage, encodeMessageBriefly } from './messages.ts'
+import { decodeMessage, encodeMessageShared } from './messages.ts'
 import { accept, reject, type Result, type WireError } from './result.ts'
 
 export type { ClusterId }
@@ -35,7 +35,7 @@ export function encodeFrames(cluster: ClusterId, messages: readonly Message[]): 
   const frames: Uint8Array[] = []
   let end = HEAD_BYTES
   const put = (message: Message): void => {
-    const bytes = encodeMessageBriefly(message)
+    const bytes = encodeMessageShared(message)
     const more = MESSAGE_HEAD_BYTES + bytes.length
     if (HEAD_BYTES + more > LIMITS.messageBytes) return splitPropose(message, bytes.length).forEach(put)
     if (end + more > LIMITS.messageBytes) {

@@ -20,7 +20,7 @@ export function refuse(field: string, why: string): never {
 }
 
 /** Unpacks `bytes` and decodes them with `read`. Returns `Unreadable` as an error result; other exceptions are bugs and propagate. */
-export function reading<T>(bytes: Uint8Array, maxBytes: number, read: (value: unknown) => T): Result<T, WireError> {
+export function decodeWith<T>(bytes: Uint8Array, maxBytes: number, read: (value: unknown) => T): Result<T, WireError> {
   const value = unpack(bytes, maxBytes)
   if (!value.ok) return value
   try {

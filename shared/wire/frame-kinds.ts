@@ -1,6 +1,6 @@
 /** Frames that consist of a kind byte and one packed array, which begins with its version. */
 import { packed, type Format } from './codec.ts'
-import { fields, reading, uint, Unreadable } from './fields.ts'
+import { fields, decodeWith, uint, Unreadable } from './fields.ts'
 import { pack } from './msgpack.ts'
 import { reject, type Result, type WireError } from './result.ts'
 
@@ -30,7 +30,7 @@ export function framed<T>(name: FrameKind, maxBytes: number, ...versions: readon
     },
     decode: (bytes) => {
       if (bytes[0] !== kind) return reject({ type: 'unknown', what: 'frame', got: bytes[0] ?? -1 })
-      return reading(bytes.subarray(1), maxBytes, (value) => {
+      return decodeWith(bytes.subarray(1), maxBytes, (value) => {
         const got = uint(Array.isArray(value) ? value[0] : null, 'version')
         const of = versions[got - 1]
         if (of === undefined) throw new Unreadable({ type: 'version', got })

@@ -3,7 +3,7 @@ import { LIMITS } from '../limits.ts'
 import { bool, checked, cluster, group, id, list, oneOf, orNull, packed, positive, row, text, uint } from './codec.ts'
 import type { Format, Of, Row } from './codec.ts'
 import { levels } from './entries.ts'
-import { fields, reading, refuse, Unreadable, version } from './fields.ts'
+import { fields, decodeWith, refuse, Unreadable, version } from './fields.ts'
 import { pack } from './msgpack.ts'
 import type { Result, WireError } from './result.ts'
 
@@ -73,7 +73,7 @@ export function encodeHello(hello: Hello): Uint8Array {
 
 /** Never throws. Fields after the known ones are ignored, so that a newer build can still be told that the protocols do not match. */
 export function decodeHello(bytes: Uint8Array): Result<Hello, WireError> {
-  return reading(bytes, LIMITS.helloBytes, readHello)
+  return decodeWith(bytes, LIMITS.helloBytes, readHello)
 }
 
 function readHello(value: unknown): Hello {
@@ -81,7 +81,9 @@ function readHello(value: unknown): Hello {
   version(value[0], HELLO_VERSION)
   const count = 1 + HELLO.size
   const hello = HELLO.take(fields(value.slice(0, count), 'hello', count), 1, 'hello')
-  const optional = OPTIONAL_FIELDS.map(([key, of], k) => [key, readOptional(of, value, count + 1 + k)]).filter(([, one]) => one !== undefined)
+  const optional = OPTIONAL_FIELDS.map(([key, of], k) => [key, readOptional(of, value, count + 1 + k)]).filter(
+    ([, one]) => one !== undefined,
+  )
   // Older builds do not send `late`.
   const late = value.length > count && bool.take(value, count, 'late')
   return { ...hello, late, ...(Object.fromEntries(optional) as Partial<OptionalFields>) }

@@ -8,9 +8,9 @@ import type { Entry, Index, Term } from '../raft/types.ts'
 import { always, bytes, checked, cluster, group, id, orNull, packed, positive, text, uint, upTo, type Format, type Of } from './codec.ts'
 import { packEntries, readEntries } from './entries.ts'
 import * as field from './fields.ts'
-import { fields, reading, refuse, Unreadable, version } from './fields.ts'
+import { fields, decodeWith, refuse, Unreadable, version } from './fields.ts'
 import { CHECKSUM_BYTES, recordSum } from './hash.ts'
-import { packBriefly } from './msgpack.ts'
+import { packShared } from './msgpack.ts'
 import { reject, type Result, type WireError } from './result.ts'
 import { covered } from './snapshot.ts'
 
@@ -93,11 +93,11 @@ export const RECORDS = {
 const KINDS = Object.keys(RECORDS) as readonly RecordContent['kind'][]
 
 export type RecordContent = Of<(typeof RECORDS)[keyof typeof RECORDS]>
-export type Birth = Of<typeof RECORDS.birth>
-export type Start = Of<typeof RECORDS.start>
+export type CreationRecord = Of<typeof RECORDS.birth>
+export type StartRecord = Of<typeof RECORDS.start>
 export type SaveRecord = Of<typeof RECORDS.save>
-export type Base = Of<typeof RECORDS.base>
-export type Compacted = Of<typeof RECORDS.compacted>
+export type BaseRecord = Of<typeof RECORDS.base>
+export type CompactedRecord = Of<typeof RECORDS.compacted>
 
 /** Extends a record format with log entries that follow the index `previous`. */
 function withEntries<T extends { readonly term: Term }>(
@@ -126,7 +126,7 @@ export type RecordError = WireError | { readonly type: 'checksum' }
 export function encodeRecord(number: number, content: RecordContent): Uint8Array {
   const value = packed<RecordContent>(RECORDS[content.kind], content, number, KINDS.indexOf(content.kind), RECORD_VERSION)
   assertReadable(value)
-  const body = packBriefly(value)
+  const body = packShared(value)
   const record = new Uint8Array(CHECKSUM_BYTES + body.length)
   record.set(body, CHECKSUM_BYTES)
   record.set(recordSum(body), 0)
@@ -145,7 +145,7 @@ function assertReadable(value: unknown): void {
 export function decodeRecord(number: number, bytes: Uint8Array): Result<RecordContent, RecordError> {
   const packed = bytes.subarray(CHECKSUM_BYTES)
   if (!hasValidChecksum(bytes, packed)) return reject({ type: 'checksum' })
-  const read = reading(packed, RECORD_BYTES_MAX, readContent)
+  const read = decodeWith(packed, RECORD_BYTES_MAX, readContent)
   if (read.ok && read.value.number !== number) return reject({ type: 'bad-field', field: 'number', why: `is ${read.value.number}` })
   return read.ok ? { ok: true, value: read.value.content } : read
 }
@@ -168,7 +168,7 @@ function readContent(value: unknown): { readonly number: number; readonly conten
 }
 
 /** True if the bytes look like a `compacted` record. Peeks only at the header; `decodeRecord` validates the record. */
-export function saysCompacted(bytes: Uint8Array): boolean {
+export function looksCompacted(bytes: Uint8Array): boolean {
   const at = CHECKSUM_BYTES
   // Only this kind has more than 15 fields, and therefore a long array header.
   return bytes[at] === 0xdc && bytes[at + 1] === 0 && bytes[at + 2] === HEAD_FIELDS + RECORDS.compacted.size

@@ -8,15 +8,15 @@ import type { ClusterId } from './fields.ts'
 import {
   decodeRecord,
   encodeRecord,
-  saysCompacted,
-  type Base,
-  type Birth,
-  type Compacted,
+  looksCompacted,
+  type BaseRecord,
+  type CreationRecord,
+  type CompactedRecord,
   type RecordError,
   type SaveRecord,
 } from './journal-record.ts'
 import { accept, reject, type Result } from './result.ts'
-import { rewrite, type Whole } from './journal-rewrite.ts'
+import { rewrite, type JournalState } from './journal-rewrite.ts'
 
 interface RawRecord {
   readonly number: number
@@ -24,7 +24,7 @@ interface RawRecord {
 }
 
 /** The state that a journal describes. Its commitIndex is at most the last index. */
-export interface Replayed extends Whole {
+export interface Replayed extends JournalState {
   /** How many records were read. */
   readonly records: number
   /** The number of the last record. */
@@ -51,7 +51,7 @@ export type Damage =
 export function replay(stored: readonly RawRecord[]): Result<Replayed, Damage> {
   const records = stored.slice(
     Math.max(
-      stored.findLastIndex(({ bytes }) => saysCompacted(bytes)),
+      stored.findLastIndex(({ bytes }) => looksCompacted(bytes)),
       0,
     ),
   )
@@ -87,7 +87,7 @@ interface ReplayState {
   /** The position before the first entry. */
   readonly base: Position
   /** Null until all bytes of the snapshot were read. */
-  compaction: Whole['compaction']
+  compaction: JournalState['compaction']
   readonly installing: PartialSnapshot | null
   readonly entries: Entry[]
   /**
@@ -98,7 +98,7 @@ interface ReplayState {
 }
 
 interface PartialSnapshot {
-  readonly record: Compacted
+  readonly record: CompactedRecord
   readonly bytes: Uint8Array
   filled: number
 }
@@ -141,7 +141,7 @@ function open({ number, bytes }: RawRecord): Result<ReplayState, Damage> {
   }
 }
 
-function stateOf(content: Birth | Base | Compacted, rewriteEnd: Index): ReplayState {
+function stateOf(content: CreationRecord | BaseRecord | CompactedRecord, rewriteEnd: Index): ReplayState {
   const { cluster, node, machine, createdAt, incarnation, nonce, term, votedFor, commitIndex } = content
   const isCompacted = content.kind === 'compacted'
   const base = isCompacted ? content.base : BEGINNING

@@ -8,7 +8,7 @@ import { encodeRecord, type RecordContent } from './journal-record.ts'
 const CHUNK_BYTES = 512 * 1024
 
 /** Everything that a journal describes. */
-export interface Whole {
+export interface JournalState {
   readonly cluster: ClusterId
   readonly node: NodeId
   readonly machine: MachineId
@@ -25,7 +25,7 @@ export interface Whole {
 }
 
 /** The records of a rewritten journal, numbered from `number`. They are valid only together. */
-export function rewrite(state: Whole, number: number): readonly Uint8Array[] {
+export function rewrite(state: JournalState, number: number): readonly Uint8Array[] {
   const all = chunks(state.entries)
   const { term, votedFor, commitIndex } = state
   const head = state.compaction === null ? [baseRecord(state, all.shift() ?? [])] : snapshotRecords(state, state.compaction)
@@ -33,11 +33,11 @@ export function rewrite(state: Whole, number: number): readonly Uint8Array[] {
   return [...head, ...saves].map((content, k) => encodeRecord(number + k, content))
 }
 
-function baseRecord(state: Whole, entries: readonly Entry[]): RecordContent {
+function baseRecord(state: JournalState, entries: readonly Entry[]): RecordContent {
   return { ...state, kind: 'base', lastIndex: state.entries.length, entries }
 }
 
-function snapshotRecords(state: Whole, { snapshot, base }: Compaction): readonly RecordContent[] {
+function snapshotRecords(state: JournalState, { snapshot, base }: Compaction): readonly RecordContent[] {
   const { bytes, hash, ...covered } = snapshot
   const lastIndex = base.index + state.entries.length
   const first: RecordContent = { ...state, kind: 'compacted', lastIndex, base, covered, size: bytes.length, hash }

@@ -23,10 +23,10 @@ import {
 } from './codec.ts'
 import { command, packEntries, readEntries } from './entries.ts'
 import * as field from './fields.ts'
-import { fields, reading, refuse, Unreadable } from './fields.ts'
-import { pack, packBriefly } from './msgpack.ts'
+import { fields, decodeWith, refuse, Unreadable } from './fields.ts'
+import { pack, packShared } from './msgpack.ts'
 import type { Result, WireError } from './result.ts'
-import { checkPiece, checkPlace, placed } from './snapshot.ts'
+import { checkChunk, checkConfigurationIndex, indexedConfiguration } from './snapshot.ts'
 
 const ADDRESS = { from: id, to: id, term: uint }
 
@@ -76,7 +76,7 @@ export const MESSAGES: { readonly [T in Message['type']]: Format<Extract<Message
       index: positive,
       lastTerm: uint,
       lastTime: uint,
-      configuration: placed,
+      configuration: indexedConfiguration,
       size: upTo(LIMITS.snapshotBytes),
       hash: uint,
       offset: uint,
@@ -84,8 +84,8 @@ export const MESSAGES: { readonly [T in Message['type']]: Format<Extract<Message
     }),
     (install) => {
       if (install.lastTerm > install.term) refuse('snapshot.term', 'of the future')
-      checkPlace(install)
-      checkPiece(install)
+      checkConfigurationIndex(install)
+      checkChunk(install)
     },
   ),
   InstallSnapshotReply: group('', {
@@ -105,13 +105,13 @@ export function encodeMessage(message: Message): Uint8Array {
 }
 
 /** Like `encodeMessage`, but into a shared buffer. Copy the result before anything else is packed. */
-export function encodeMessageBriefly(message: Message): Uint8Array {
-  return packBriefly(packMessage(message))
+export function encodeMessageShared(message: Message): Uint8Array {
+  return packShared(packMessage(message))
 }
 
 /** Checks every field, down to the members of a configuration. Byte strings are views of `bytes`. */
 export function decodeMessage(bytes: Uint8Array): Result<Message, WireError> {
-  return reading(bytes, LIMITS.messageBytes, readMessage)
+  return decodeWith(bytes, LIMITS.messageBytes, readMessage)
 }
 
 function packMessage(message: Message): readonly unknown[] {

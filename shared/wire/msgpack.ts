@@ -22,7 +22,7 @@ export function pack(value: unknown): Uint8Array {
 }
 
 /** Like `pack`, but into the encoder's own buffer. Copy the result before anything else is packed. */
-export function packBriefly(value: unknown): Uint8Array {
+export function packShared(value: unknown): Uint8Array {
   return encoder.encodeSharedRef(value)
 }
 

@@ -7,7 +7,7 @@ const SECRET_BYTES = 16
 export type EditSecret = string
 
 /** `random`: 16 bytes from a cryptographic source. */
-export function mintSecret(random: Uint8Array): EditSecret {
+export function createSecret(random: Uint8Array): EditSecret {
   if (random.length !== SECRET_BYTES) throw new Error('a secret is made of 16 bytes')
   return toBase64url(random)
 }
@@ -16,8 +16,8 @@ export function mintSecret(random: Uint8Array): EditSecret {
  * Creates the secret of a practice list, with a fixed prefix and 80 random bits. The prefix identifies practice lists, so no other list can
  * become one.
  */
-export function mintPracticeSecret(random: Uint8Array): EditSecret {
-  return PRACTICE + mintSecret(random).slice(PRACTICE.length)
+export function createPracticeSecret(random: Uint8Array): EditSecret {
+  return PRACTICE + createSecret(random).slice(PRACTICE.length)
 }
 
 /** True for a practice list, the only kind in which faults can be injected. */

@@ -7,7 +7,7 @@ import { LIMITS } from '../limits.ts'
 import { always, bytes, checked, cluster, group, id, list, orNull, positive, row, text, uint, upTo, type Of, type Row } from './codec.ts'
 import { refuse } from './fields.ts'
 import { framed } from './frame-kinds.ts'
-import { checkPiece, checkPlace, placed } from './snapshot.ts'
+import { checkChunk, checkConfigurationIndex, indexedConfiguration } from './snapshot.ts'
 
 const BORROW_BYTES = 1024
 /** One chunk, plus space for the voters, their names and the configuration. */
@@ -41,7 +41,7 @@ const CHUNK = {
   /** The voters in the newest configuration that the sender knows. */
   voters: list(row('voter', VOTER), LIMITS.membersMax),
 }
-const COVERED = group('snapshot.', { term: uint, time: uint, configuration: placed })
+const COVERED = group('snapshot.', { term: uint, time: uint, configuration: indexedConfiguration })
 /** One chunk of a state. `covered` and `index` are the snapshot metadata; `covered` is null in version 1. */
 export type Lend = Row<typeof CHUNK> & { readonly covered: Of<typeof COVERED> | null }
 
@@ -70,6 +70,6 @@ export function encodeLend(chunk: Lend): Uint8Array {
 
 function checkLend(chunk: Lend): void {
   if (chunk.size === 0) refuse('size', 'zero')
-  checkPiece(chunk)
-  if (chunk.covered !== null) checkPlace({ index: chunk.index, configuration: chunk.covered.configuration })
+  checkChunk(chunk)
+  if (chunk.covered !== null) checkConfigurationIndex({ index: chunk.index, configuration: chunk.covered.configuration })
 }

@@ -26,14 +26,38 @@ describe('autopilot membership decisions', () => {
     ['A3: promotes a learner to be the fourth voter', { voters: ['A', 'B', 'C'], learners: ['D'] }, 'A B C D'],
     ['A3: promotes a learner to be the fifth voter', { voters: ['A', 'B', 'C', 'D'], learners: ['E'] }, 'A B C D E'],
     ['A16: promotes a high-latency learner to be the third voter', { voters: ['A', 'B'], learners: ['C'], known: { C: far } }, 'A B C'],
-    ['A16: does not promote a high-latency learner to be the fourth voter', { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: far } }, 'nothing'],
-    ['A16: skips a high-latency learner and promotes the next one', { voters: ['A', 'B', 'C'], learners: ['D', 'E'], known: { D: far } }, 'A B C E / D'],
+    [
+      'A16: does not promote a high-latency learner to be the fourth voter',
+      { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: far } },
+      'nothing',
+    ],
+    [
+      'A16: skips a high-latency learner and promotes the next one',
+      { voters: ['A', 'B', 'C'], learners: ['D', 'E'], known: { D: far } },
+      'A B C E / D',
+    ],
     ['A3: does not promote a learner when there are five voters', { voters: five, learners: ['F'] }, 'nothing'],
-    ['A3: does not promote a learner that is missing committed entries', { voters: ['A'], learners: ['B'], known: { B: { matchIndex: 1 } } }, 'nothing'],
-    ['A3: does not promote a learner whose last reply is a second old', { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: { ago: 1_000 } } }, 'nothing'],
-    ['A3: does not promote a learner that has been up for less than a second', { voters: ['A'], learners: ['B'], known: { B: { since: NOW - 999 } } }, 'nothing'],
+    [
+      'A3: does not promote a learner that is missing committed entries',
+      { voters: ['A'], learners: ['B'], known: { B: { matchIndex: 1 } } },
+      'nothing',
+    ],
+    [
+      'A3: does not promote a learner whose last reply is a second old',
+      { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: { ago: 1_000 } } },
+      'nothing',
+    ],
+    [
+      'A3: does not promote a learner that has been up for less than a second',
+      { voters: ['A'], learners: ['B'], known: { B: { since: NOW - 999 } } },
+      'nothing',
+    ],
     ['A3: does not promote a learner whose tab is not connected', { voters: ['A'], learners: ['B'], tabs: [['A']] }, 'nothing'],
-    ['A9: does not promote a learner whose tab already hosts a voter', { voters: ['A', 'X'], learners: ['B'], tabs: [['A'], ['B', ['B', 'X']]] }, 'nothing'],
+    [
+      'A9: does not promote a learner whose tab already hosts a voter',
+      { voters: ['A', 'X'], learners: ['B'], tabs: [['A'], ['B', ['B', 'X']]] },
+      'nothing',
+    ],
     ['A4: never promotes a guest', { voters: ['A'], learners: ['G'], guests: ['G'] }, 'nothing'],
     [
       'A3 A10: skips a learner that only just became eligible and promotes the next one',
@@ -41,13 +65,29 @@ describe('autopilot membership decisions', () => {
       'A B C E / D',
     ],
     ['A4: skips a guest and promotes the next learner', { voters: ['A'], learners: ['G', 'B'], guests: ['G'] }, 'A B / G'],
-    ['A3: promotes the first eligible learner when the number of voters is even', { voters: ['A', 'B'], learners: ['C', 'D'] }, 'A B C / D'],
+    [
+      'A3: promotes the first eligible learner when the number of voters is even',
+      { voters: ['A', 'B'], learners: ['C', 'D'] },
+      'A B C / D',
+    ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
   test.each<[string, Situation, string]>([
-    ['A5: removes one of three voters immediately after its farewell', { voters: ['A', 'B', 'C'], known: { C: { ago: 200 } }, farewells: { C: 100 } }, 'A B'],
-    ['A5: gives one of five voters five seconds to reload after its farewell', { voters: five, known: { E: { ago: 4_990 } }, farewells: { E: 4_900 } }, 'nothing'],
-    ['A5: removes one of five voters five seconds after its farewell', { voters: five, known: { E: { ago: 5_100 } }, farewells: { E: 5_000 } }, 'A B C D'],
+    [
+      'A5: removes one of three voters immediately after its farewell',
+      { voters: ['A', 'B', 'C'], known: { C: { ago: 200 } }, farewells: { C: 100 } },
+      'A B',
+    ],
+    [
+      'A5: gives one of five voters five seconds to reload after its farewell',
+      { voters: five, known: { E: { ago: 4_990 } }, farewells: { E: 4_900 } },
+      'nothing',
+    ],
+    [
+      'A5: removes one of five voters five seconds after its farewell',
+      { voters: five, known: { E: { ago: 5_100 } }, farewells: { E: 5_000 } },
+      'A B C D',
+    ],
     [
       'A5: removes one of five voters immediately after its farewell if another is already down',
       { voters: five, known: { D: { ago: 3_000 }, E: { ago: 200 } }, farewells: { E: 100 } },
@@ -58,7 +98,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], farewells: { A: 6_000 } },
       'nothing',
     ],
-    ['A5: removes one of two voters immediately after its farewell', { voters: ['A', 'B'], known: { B: { ago: 200 } }, farewells: { B: 100 } }, 'A'],
+    [
+      'A5: removes one of two voters immediately after its farewell',
+      { voters: ['A', 'B'], known: { B: { ago: 200 } }, farewells: { B: 100 } },
+      'A',
+    ],
     [
       'A5: keeps a voter that replied to a message sent after its farewell',
       { voters: ['A', 'B', 'C'], known: { C: { ago: 50 } }, farewells: { C: 100 } },
@@ -79,7 +123,11 @@ describe('autopilot membership decisions', () => {
       },
       'A B C',
     ],
-    ['A5: removes a learner five seconds after its farewell', { voters: ['A'], learners: ['L'], known: { L: { ago: 5_100, matchIndex: 1 } }, farewells: { L: 5_000 } }, 'A'],
+    [
+      'A5: removes a learner five seconds after its farewell',
+      { voters: ['A'], learners: ['L'], known: { L: { ago: 5_100, matchIndex: 1 } }, farewells: { L: 5_000 } },
+      'A',
+    ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
   test.each<[string, Situation, string]>([
@@ -88,8 +136,16 @@ describe('autopilot membership decisions', () => {
       { voters: five, learners: ['F'], known: { E: { ago: 9_999 } } },
       'nothing',
     ],
-    ['A6: promotes a standby when one of five voters has been silent for ten seconds', { voters: five, learners: ['F'], known: { E: { ago: 10_000 } } }, 'A B C D E F'],
-    ['A6: promotes the standby first even if the silent voter could already be removed', { voters: five, learners: ['F'], known: { E: { ago: 10_100 } } }, 'A B C D E F'],
+    [
+      'A6: promotes a standby when one of five voters has been silent for ten seconds',
+      { voters: five, learners: ['F'], known: { E: { ago: 10_000 } } },
+      'A B C D E F',
+    ],
+    [
+      'A6: promotes the standby first even if the silent voter could already be removed',
+      { voters: five, learners: ['F'], known: { E: { ago: 10_100 } } },
+      'A B C D E F',
+    ],
     ['A6: removes the silent voter once its replacement votes', { voters: [...five, 'F'], known: { E: { ago: 10_100 } } }, 'A B C D F'],
     [
       'A6: does not replace one of three voters before ten seconds of silence',
@@ -121,15 +177,27 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], known: { C: { ago: 299_999, since: 0 } } },
       'nothing',
     ],
-    ['A7: removes a silent voter of three after five minutes', { voters: ['A', 'B', 'C'], known: { C: { ago: 300_100, since: 0 } } }, 'A B'],
+    [
+      'A7: removes a silent voter of three after five minutes',
+      { voters: ['A', 'B', 'C'], known: { C: { ago: 300_100, since: 0 } } },
+      'A B',
+    ],
     ['A7: removes a silent voter of four after ten seconds', { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_100 } } }, 'A B C'],
-    ['A7 A10: does not remove a silent voter until a majority replied after its timeout', { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_005 } } }, 'nothing'],
+    [
+      'A7 A10: does not remove a silent voter until a majority replied after its timeout',
+      { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 10_005 } } },
+      'nothing',
+    ],
     [
       'A7 A8: removes a silent learner while the removal of a silent voter must wait',
       { voters: ['A', 'B', 'C', 'D'], learners: ['L'], known: { D: { ago: 10_005 }, L: { ago: 70_000 } } },
       'A B C D',
     ],
-    ['A7: keeps a voter of four that has been silent for less than ten seconds', { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 9_999 } } }, 'nothing'],
+    [
+      'A7: keeps a voter of four that has been silent for less than ten seconds',
+      { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: 9_999 } } },
+      'nothing',
+    ],
     [
       'A7: counts the silence of a voter that never replied from when the leader began tracking it',
       { voters: ['A', 'B', 'C', 'D'], known: { D: { ago: Infinity, since: NOW - 9_999 } } },
@@ -140,7 +208,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A'], learners: ['L'], known: { L: { ago: 59_999, matchIndex: 1 } } },
       'nothing',
     ],
-    ['A8: removes a learner that has been silent for a minute', { voters: ['A'], learners: ['L'], known: { L: { ago: 60_000, matchIndex: 1 } } }, 'A'],
+    [
+      'A8: removes a learner that has been silent for a minute',
+      { voters: ['A'], learners: ['L'], known: { L: { ago: 60_000, matchIndex: 1 } } },
+      'A',
+    ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
   const hosting = (main: NodeId, hosted: readonly NodeId[], since = LONG_AGO): NonNullable<Situation['tabs']>[number] => [
@@ -151,7 +223,11 @@ describe('autopilot membership decisions', () => {
   test.each<[string, Situation, string]>([
     ['A9: removes one of three voters that share a tab', { voters: ['A', 'B', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] }, 'A C'],
     ['A9: removes the second of two voters that share a tab', { voters: ['A', 'C'], tabs: [hosting('A', ['A', 'B', 'C'])] }, 'A'],
-    ['A9: a leader that is an extra node of its tab transfers leadership to the main node', { voters: ['A', 'B'], tabs: [hosting('B', ['A', 'B'])] }, 'transfer to B'],
+    [
+      'A9: a leader that is an extra node of its tab transfers leadership to the main node',
+      { voters: ['A', 'B'], tabs: [hosting('B', ['A', 'B'])] },
+      'transfer to B',
+    ],
     ['A9: removes a learner that is an extra node of its tab', { voters: ['A'], learners: ['L'], tabs: [hosting('A', ['A', 'L'])] }, 'A'],
     [
       'A9: a tab whose main node does not vote keeps its first voter',
@@ -164,7 +240,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], tabs: [['A'], hosting('B', ['B', 'C'], 5)] },
       'nothing',
     ],
-    ['A9: removes an extra node in one tab while the removal in another must wait', { voters: five, tabs: [['A'], hosting('B', ['B', 'C'], 5), hosting('D', ['D', 'E'])] }, 'A B C D'],
+    [
+      'A9: removes an extra node in one tab while the removal in another must wait',
+      { voters: five, tabs: [['A'], hosting('B', ['B', 'C'], 5), hosting('D', ['D', 'E'])] },
+      'A B C D',
+    ],
   ])('%s', (_, of, advice) => expect(ask(of)).toBe(advice))
 
   test.each<[string, Situation, string]>([
@@ -213,7 +293,11 @@ describe('autopilot membership decisions', () => {
       { voters: ['A', 'B', 'C'], tabs: [['A'], ['B'], ['C'], ['D', ['D'], 5]] },
       'nothing',
     ],
-    ['A10: admits an earlier tab while a newly connected one must wait', { voters: ['A', 'B'], tabs: [['A'], ['B'], ['D', ['D'], 5], ['E']] }, 'A B / E'],
+    [
+      'A10: admits an earlier tab while a newly connected one must wait',
+      { voters: ['A', 'B'], tabs: [['A'], ['B'], ['D', ['D'], 5], ['E']] },
+      'A B / E',
+    ],
     [
       'A10: does not admit a tab when the replies of the other voters are a second old',
       { voters: ['A', 'B', 'C'], known: { B: { ago: 1_000 }, C: { ago: 1_000 } }, tabs: [['A'], ['B'], ['C'], ['D']] },
@@ -237,7 +321,11 @@ describe('autopilot membership decisions', () => {
       { voters: five, tabs: [hosting('A', ['A', 'B']), ['C'], ['D'], ['E']], known: { E: { ago: 7_000 } }, farewells: { E: 6_000 } },
       'A B C D',
     ],
-    ['A11: removes a silent voter before promoting a learner', { voters: ['A', 'B', 'C', 'D'], learners: ['E'], known: { D: { ago: 20_000 } } }, 'A B C / E'],
+    [
+      'A11: removes a silent voter before promoting a learner',
+      { voters: ['A', 'B', 'C', 'D'], learners: ['E'], known: { D: { ago: 20_000 } } },
+      'A B C / E',
+    ],
     [
       'A11: removes an extra node before promoting a learner',
       { voters: ['A', 'B', 'C'], learners: ['D'], tabs: [hosting('A', ['A', 'B']), ['C'], ['D']] },

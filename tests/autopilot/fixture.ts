@@ -1,5 +1,5 @@
 /** Builds a leader and its view of the members from a compact description, and runs the autopilot on it. */
-import type { Advice, Surroundings, TabSeen } from '../../shared/autopilot/member-health.ts'
+import type { AutopilotAction, AutopilotContext, TabReport } from '../../shared/autopilot/member-health.ts'
 import { autopilot, handOver } from '../../shared/autopilot/autopilot.ts'
 import { newProgress } from '../../shared/raft/election.ts'
 import type { Progress, RaftNode } from '../../shared/raft/node.ts'
@@ -88,7 +88,7 @@ export function ask(of: Situation, more: (node: RaftNode) => RaftNode = (node) =
   return formatAction(autopilot(more(situation(of)), contextOf(of)))
 }
 
-function contextOf(of: Situation): Surroundings {
+function contextOf(of: Situation): AutopilotContext {
   const {
     voters,
     learners = [],
@@ -104,7 +104,7 @@ function contextOf(of: Situation): Surroundings {
     leaves,
     leaving = [],
   } = of
-  const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(([main, hosted = [main], since = LONG_AGO]): TabSeen => {
+  const seen = (tabs ?? [...voters, ...learners].map((id) => [id] as const)).map(([main, hosted = [main], since = LONG_AGO]): TabReport => {
     return {
       main: member(main, { votes: !guests.includes(main), ...machineOf(main, of) }),
       hosted,
@@ -130,7 +130,7 @@ function contextOf(of: Situation): Surroundings {
 }
 
 /** `A B C / L`: the voters and learners after the change. */
-function formatAction(advice: Advice | null): string {
+function formatAction(advice: AutopilotAction | null): string {
   if (advice === null) return 'nothing'
   if (advice.type === 'transfer') return `transfer to ${advice.to}`
   const { voters, learners } = advice.configuration

@@ -1,6 +1,6 @@
 /** The autopilot in a running cluster: tabs open, close, reload and fall silent, and the leader changes members. */
 import { describe, expect, test } from 'vitest'
-import type { TabSeen } from '../../shared/autopilot/member-health.ts'
+import type { TabReport } from '../../shared/autopilot/member-health.ts'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
 import { configurationOf } from '../../shared/raft/node.ts'
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
@@ -8,7 +8,7 @@ import { Cluster, member } from '../support/cluster.ts'
 
 class TabCluster {
   readonly cluster: Cluster
-  readonly #tabs = new Map<NodeId, TabSeen>()
+  readonly #tabs = new Map<NodeId, TabReport>()
   readonly #farewells = new Map<NodeId, Millis>()
 
   constructor(ids: string) {

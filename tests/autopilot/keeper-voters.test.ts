@@ -9,24 +9,52 @@ const silent = { ago: 60_000 }
 describe('A17: voters while a keeper leads', () => {
   test.each<[string, Situation, string]>([
     ['a leading keeper does not promote a single phone in use', { ...keeperLeads, voters: ['A'], learners: ['B'], used: ['B'] }, 'nothing'],
-    ['a leading keeper promotes the first of two phones in use', { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], used: ['B', 'C'] }, 'A B / C'],
-    ['a leading keeper promotes the second of two phones in use', { ...keeperLeads, voters: ['A', 'B'], learners: ['C'], used: ['B', 'C'] }, 'A B C'],
+    [
+      'a leading keeper promotes the first of two phones in use',
+      { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], used: ['B', 'C'] },
+      'A B / C',
+    ],
+    [
+      'a leading keeper promotes the second of two phones in use',
+      { ...keeperLeads, voters: ['A', 'B'], learners: ['C'], used: ['B', 'C'] },
+      'A B C',
+    ],
     [
       'a leading keeper does not treat two tabs of one machine as a pair',
       { ...keeperLeads, shares: true, voters: ['A'], learners: ['B1', 'B2'], used: ['B1', 'B2'] },
       'nothing',
     ],
-    ['a leading keeper does not promote a third phone without a partner', { ...keeperLeads, voters: ['A', 'B', 'C'], learners: ['D'], used: ['B', 'C', 'D'] }, 'nothing'],
+    [
+      'a leading keeper does not promote a third phone without a partner',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], learners: ['D'], used: ['B', 'C', 'D'] },
+      'nothing',
+    ],
     [
       'a leading keeper promotes at most two pairs',
       { ...keeperLeads, voters: ['A', 'B', 'C', 'D', 'E'], learners: ['F', 'G'], used: ['B', 'C', 'D', 'E', 'F', 'G'] },
       'nothing',
     ],
-    ['a leading keeper keeps a voter that is visible but not in use', { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
-    ['a leading keeper does not promote a learner that is visible but not in use', { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], seen: ['B', 'C'], used: ['B'] }, 'nothing'],
+    [
+      'a leading keeper keeps a voter that is visible but not in use',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: ['B'] },
+      'nothing',
+    ],
+    [
+      'a leading keeper does not promote a learner that is visible but not in use',
+      { ...keeperLeads, voters: ['A'], learners: ['B', 'C'], seen: ['B', 'C'], used: ['B'] },
+      'nothing',
+    ],
     ['a leading keeper demotes a hidden voter', { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'] }, 'A C / B'],
-    ['a leading keeper demotes a voter whose partner was demoted', { ...keeperLeads, voters: ['A', 'C'], learners: ['B'], used: ['C'] }, 'A / B C'],
-    ['a leading keeper demotes an unresponsive voter', { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['B', 'C'], known: { B: { ago: 2_000 } } }, 'A C / B'],
+    [
+      'a leading keeper demotes a voter whose partner was demoted',
+      { ...keeperLeads, voters: ['A', 'C'], learners: ['B'], used: ['C'] },
+      'A / B C',
+    ],
+    [
+      'a leading keeper demotes an unresponsive voter',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['B', 'C'], known: { B: { ago: 2_000 } } },
+      'A C / B',
+    ],
     [
       'a leading keeper demotes a voter that has just disconnected',
       { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { B: { ago: 60 } } },
@@ -37,10 +65,26 @@ describe('A17: voters while a keeper leads', () => {
       { ...keeperLeads, voters: ['A', 'B', 'C'], used: ['C'], tabs: [['A'], ['C']], known: { C: { ago: 60 } } },
       'nothing',
     ],
-    ['a leading keeper promotes another phone in use to complete a pair', { ...keeperLeads, voters: ['A', 'C'], learners: ['B', 'D'], used: ['C', 'D'] }, 'A C D / B'],
-    ['a leading keeper demotes visible voters once no tab is in use', { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: [] }, 'A C / B'],
-    ['a leading keeper changes nothing when both other voters are lost together', { ...keeperLeads, voters: ['A', 'B', 'C'], known: { B: silent, C: silent } }, 'nothing'],
-    ['a leading keeper pairs another keeper with a phone', { keepers: ['A', 'K'], voters: ['A'], learners: ['K', 'B'], used: ['K', 'B'] }, 'A K / B'],
+    [
+      'a leading keeper promotes another phone in use to complete a pair',
+      { ...keeperLeads, voters: ['A', 'C'], learners: ['B', 'D'], used: ['C', 'D'] },
+      'A C D / B',
+    ],
+    [
+      'a leading keeper demotes visible voters once no tab is in use',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], seen: ['B', 'C'], used: [] },
+      'A C / B',
+    ],
+    [
+      'a leading keeper changes nothing when both other voters are lost together',
+      { ...keeperLeads, voters: ['A', 'B', 'C'], known: { B: silent, C: silent } },
+      'nothing',
+    ],
+    [
+      'a leading keeper pairs another keeper with a phone',
+      { keepers: ['A', 'K'], voters: ['A'], learners: ['K', 'B'], used: ['K', 'B'] },
+      'A K / B',
+    ],
   ])('%s', (_, situation, expected) => {
     expect(ask(situation)).toBe(expected)
   })
@@ -70,7 +114,11 @@ describe('A18: a keeper that is about to leave', () => {
       { leaving: ['A', 'K'], voters: ['A'], learners: ['K', 'B'] },
       'A B / K',
     ],
-    ['a leaving keeper prefers a tab in use as its successor', { leaving: ['A'], voters: ['A'], learners: ['B', 'C'], used: ['C'] }, 'A C / B'],
+    [
+      'a leaving keeper prefers a tab in use as its successor',
+      { leaving: ['A'], voters: ['A'], learners: ['B', 'C'], used: ['C'] },
+      'A C / B',
+    ],
     [
       'a leaving keeper prefers a staying keeper to a tab as its successor',
       { leaving: ['A'], keepers: ['K'], voters: ['A'], learners: ['B', 'K'], used: ['B'] },

@@ -49,7 +49,11 @@ test.each<[string, Fixture, NodeId | null]>([
   ['L11: a late leader transfers to the nearest voter, C', { known: { B: far } }, 'C'],
   ['L11: a late leader transfers to the nearest voter, B', { known: { C: far } }, 'B'],
   ['L11: a late leader ranks a voter without a measured round trip last', { known: { B: { measured: null }, C: far } }, 'C'],
-  ['L11: a late leader transfers to an unmeasured voter if no other is eligible', { known: { B: { measured: null } }, late: ['A', 'C'] }, 'B'],
+  [
+    'L11: a late leader transfers to an unmeasured voter if no other is eligible',
+    { known: { B: { measured: null } }, late: ['A', 'C'] },
+    'B',
+  ],
   ['L11: a leader whose timers are on time does not transfer', { late: [] }, null],
   ['L11: a late leader skips a voter that is missing committed entries', { known: { B: { matchIndex: 1 }, C: far } }, 'C'],
   ['L11: a late leader skips a silent voter', { known: { B: { ackedSentAt: NOW - 1_000 }, C: far } }, 'C'],

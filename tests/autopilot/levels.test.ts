@@ -1,7 +1,7 @@
 /** How the autopilot records the levels that members support, and uses them for promotion. */
 import { describe, expect, test } from 'vitest'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
-import type { Advice, TabSeen } from '../../shared/autopilot/member-health.ts'
+import type { AutopilotAction, TabReport } from '../../shared/autopilot/member-health.ts'
 import { newProgress } from '../../shared/raft/election.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { SETTINGS, draw, member } from '../support/cluster.ts'
@@ -17,7 +17,7 @@ interface Fixture {
   readonly silent?: readonly NodeId[]
 }
 
-function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): Advice | null {
+function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): AutopilotAction | null {
   const node = draw('A leader t2  1 2 |', ['A', 'B'])
   if (node.role.name !== 'leader') throw new Error('A leads')
   const of = (id: NodeId, max: number, min = 1) => member(id, { levels: { min, max } })
@@ -28,13 +28,13 @@ function decide({ records = {}, tabs = [], level = 1, silent = [] }: Fixture): A
     }),
   )
   const configuration = { voters: ['A', 'B'].map((id) => of(id, records[id] ?? 1)), learners: [of('L', records['L'] ?? 1)] }
-  const seen = tabs.map(([hosted, max, since = 0, min]): TabSeen => ({ main: of(hosted[0]!, max, min), hosted, since, late: false }))
+  const seen = tabs.map(([hosted, max, since = 0, min]): TabReport => ({ main: of(hosted[0]!, max, min), hosted, since, late: false }))
   const leader = { ...node, configurations: [{ index: 1, configuration }], role: { ...node.role, progress } }
   return autopilot(leader, { now: NOW, tabs: seen, farewells: new Map(), votersMax: 5, membersMax: 64, level })
 }
 
 /** `A1 B2 / L1`: the voters and learners after the change, with the newest level of each. */
-function formatAction(advice: Advice | null): string {
+function formatAction(advice: AutopilotAction | null): string {
   if (advice?.type !== 'change') return 'nothing'
   const { voters, learners } = advice.configuration
   const names = (members: typeof voters): string => members.map(({ node, levels }) => `${node}${levels.max}`).join(' ')
@@ -49,10 +49,22 @@ describe('levels of members', () => {
     ["A12: records a change in the leader's own levels", { tabs: [[['A'], 2]] }, 'A2 B1 / L1'],
     ['A12: records new levels for a node that is not the main node of its tab', { tabs: [own, [['X', 'B'], 2]] }, 'A1 B2 / L1'],
     ['A12: records the new levels of a learner before promoting it', { tabs: [own, [['L'], 2]] }, 'A1 B1 / L2'],
-    ['A12: uses the levels of the newer of two tabs hosting a node when it is listed first', { records: { B: 2 }, tabs: [own, [['B'], 2, 900], [['B'], 1, 100]] }, 'nothing'],
-    ['A12: uses the levels of the newer of two tabs hosting a node when it is listed last', { records: { B: 2 }, tabs: [own, [['B'], 1, 100], [['B'], 2, 900]] }, 'nothing'],
+    [
+      'A12: uses the levels of the newer of two tabs hosting a node when it is listed first',
+      { records: { B: 2 }, tabs: [own, [['B'], 2, 900], [['B'], 1, 100]] },
+      'nothing',
+    ],
+    [
+      'A12: uses the levels of the newer of two tabs hosting a node when it is listed last',
+      { records: { B: 2 }, tabs: [own, [['B'], 1, 100], [['B'], 2, 900]] },
+      'nothing',
+    ],
     ['A12: records a change of only the minimum level', { records: { B: 2 }, tabs: [own, [['B'], 2, 0, 2]] }, 'A1 B2 / L1'],
-    ['A12 A10: records the levels of one member while the change for another must wait', { tabs: [own, [['B'], 2, NOW - 5], [['L'], 2]] }, 'A1 B1 / L2'],
+    [
+      'A12 A10: records the levels of one member while the change for another must wait',
+      { tabs: [own, [['B'], 2, NOW - 5], [['L'], 2]] },
+      'A1 B1 / L2',
+    ],
     ['A12: keeps the recorded levels of a member whose tab is not connected', { records: { B: 2 }, tabs: [own] }, 'nothing'],
     ['A12 A10: does not record new levels while no majority replies', { tabs: [own, [['B'], 2]], silent: ['B'] }, 'nothing'],
     ['A13: promotes a learner that supports the current level', { records: { L: 2 }, tabs: [own, [['L'], 2]], level: 2 }, 'A1 B1 L2'],

@@ -21,7 +21,7 @@ interface Times {
   readonly theirs: number[]
 }
 
-export async function besideY(contexts: readonly BrowserContext[], base: string): Promise<Figures> {
+export async function compareWithYjs(contexts: readonly BrowserContext[], base: string): Promise<Figures> {
   const site = await startYSite()
   const times: Times = { pending: [], agreed: [], followerPending: [], followerAgreed: [], theirs: [] }
   const speeds: { readonly ours: number; readonly theirs: number }[] = []

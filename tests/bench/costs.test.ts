@@ -82,7 +82,7 @@ async function newcomer(): Promise<CostRow> {
 /** Returns three voting tabs, the leader first. */
 async function settled(): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
   const simulation = new CountedSimulation()
-  const tabs = [await simulation.found(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
+  const tabs = [await simulation.createList(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
   for (const count of [2, 3]) {
     tabs.push(await simulation.open())
     await simulation.until(() => tabs.every(({ voters }) => voters === count))

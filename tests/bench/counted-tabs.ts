@@ -10,8 +10,8 @@ import { Page } from '../../client/state/page.svelte.ts'
 import type { Browser } from '../../client/tab/browser.ts'
 import type { Item } from '../../client/view.ts'
 import type { Disk, Journal } from '../../shared/host/ports.ts'
-import { MemoryAir } from '../support/fake-network.ts'
-import type { AirTab } from '../support/fake-network.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
+import type { FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 
@@ -37,7 +37,7 @@ const SAVE_MS = 1
 const FRAME_MS = 20
 
 /** The tab that is being opened. */
-let opening: AirTab | null = null
+let opening: FakeNetworkTab | null = null
 
 vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof LaterMeshes> => {
   const { LazyMesh } = await original<typeof LaterMeshes>()
@@ -51,17 +51,17 @@ vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof La
 
 export class CountedSimulation {
   readonly clock = new MemoryClock()
-  readonly #air = new MemoryAir(this.clock)
+  readonly #air = new FakeNetwork(this.clock)
 
   constructor() {
     // A constant, so that one more random draw in the code changes no other count.
     this.clock.random = () => 0.5
-    this.#air.crowd = { ...this.#air.crowd, isSparing: () => true }
+    this.#air.topologyRules = { ...this.#air.topologyRules, supportsSparse: () => true }
     stubBrowser(this.clock)
   }
 
   /** The first tab, which creates the list. */
-  async found(items: readonly string[]): Promise<CountedTab> {
+  async createList(items: readonly string[]): Promise<CountedTab> {
     const tab = this.#place()
     const first = items.map((text) => ({ text, done: false }))
     const founded = await this.#during(lists.createList(tab.browser, 'Camping', false, first))
@@ -105,12 +105,12 @@ export class CountedSimulation {
 
 export class CountedTab {
   readonly browser: Browser
-  readonly air: AirTab
+  readonly air: FakeNetworkTab
   page: Page | null = null
   readonly #own = { saves: 0, saved: 0, notes: 0, turns: 0, views: 0, rows: 0 }
   #drawn: ReadonlySet<Item> = new Set()
 
-  constructor(clock: MemoryClock, air: AirTab) {
+  constructor(clock: MemoryClock, air: FakeNetworkTab) {
     this.air = air
     const id = air.tab.repeat(32)
     const storage = new MemoryStorage()
@@ -133,7 +133,7 @@ export class CountedTab {
   }
 
   get costs(): Costs {
-    const sum = (of: (end: AirTab['ends'][number]) => number): number => this.air.ends.reduce((all, end) => all + of(end), 0)
+    const sum = (of: (end: FakeNetworkTab['ends'][number]) => number): number => this.air.ends.reduce((all, end) => all + of(end), 0)
     return { frames: sum(({ sent }) => sent), bytes: sum(({ sentBytes }) => sentBytes), ...this.#own }
   }
 

@@ -10,7 +10,7 @@ import { killMachine } from '../support/kill.ts'
 import { wideSpread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { closings, nextLeaderKnownAt } from './handoff.ts'
-import { inOneBrowser, inTouch, openCluster, openTab, settled, startMachine } from './tabs.ts'
+import { inOneBrowser, untilConnected, openCluster, openTab, settled, startMachine } from './tabs.ts'
 
 const TABS = 5
 
@@ -77,7 +77,7 @@ async function browserKills(count: number, isReported: boolean): Promise<readonl
     for (let k = 0; k < count; k++) {
       await untilSignaling(pages, 'up')
       if (!isReported) {
-        await inTouch(pages)
+        await untilConnected(pages)
         await server.close()
         await untilSignaling(pages, 'down')
       }

@@ -17,7 +17,7 @@ import { KeeperRegistry } from '../../server/keeper/registry.ts'
 import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { openDirect } from '../support/direct-links.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
-import { emptyPage, startApart } from '../support/site.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { memoryOf, processorOf } from './server-cost.ts'
@@ -80,7 +80,7 @@ class BatchedStorage extends KeeperStorage {
 
 async function whileClosed(folder: string, count: number, secrets: readonly string[]): Promise<Figures> {
   const startedAt = performance.now()
-  const { child, port } = await startApart(emptyPage(), 0, 'localhost', [], { KEEP: folder })
+  const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: folder })
   const start = performance.now() - startedAt
   const before = processorOf(child)
   await new Promise((resolve) => setTimeout(resolve, IDLE_MS))
@@ -115,9 +115,9 @@ async function openingsOf(port: number, secrets: readonly string[]): Promise<{ r
 
 /** Two tabs of a list that no server keeps, with direct links. */
 async function editsWithoutKeeper(): Promise<readonly number[]> {
-  const { child, port } = await startApart(emptyPage(), 0, 'localhost', [])
+  const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [])
   const [first, second] = [new NodeBrowser(port, { openChannel: openDirect }), new NodeBrowser(port, { openChannel: openDirect })]
-  const secret = await first.found(...Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))
+  const secret = await first.createList(...Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))
   const [one, other] = [await first.open(secret), await second.open(secret)]
   await one.until(({ client }) => client.status.voters.length === 2)
   const edits = await exchange(one, other)

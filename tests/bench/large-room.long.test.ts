@@ -10,7 +10,7 @@ const hostOf = ({ page }: CountedTab) => page!.open!.client.host
 
 test('V6: in a large room, a tab reports an edit only to an open panel, and a lost leader only if no new one is elected', async () => {
   const simulation = new CountedSimulation()
-  const tabs = [await simulation.found(['Tent'])]
+  const tabs = [await simulation.createList(['Tent'])]
   while (tabs.length < TABS) tabs.push(await simulation.open())
   await simulation.clock.pass(20_000)
   const [one, watching, other] = tabs.slice(-3) as [CountedTab, CountedTab, CountedTab]

@@ -1,7 +1,7 @@
 /** The resources that all processes of a browser have used so far, read from Linux's /proc. */
 import { readdirSync, readFileSync } from 'node:fs'
 
-export interface Taken {
+export interface ResourceUsage {
   /** In seconds of one core. */
   readonly processor: number
   /** Voluntary context switches: how often an idle thread was woken. */
@@ -10,7 +10,7 @@ export interface Taken {
 
 const TICKS_PER_SECOND = 100
 
-export function takenBy(profile: string): Taken {
+export function usageOf(profile: string): ResourceUsage {
   const all = readdirSync('/proc').filter(
     (name) => /^\d+$/.test(name) && readOr(`/proc/${name}/cmdline`).includes(`--user-data-dir=${profile}`),
   )

@@ -20,7 +20,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     return { ...(await served((base) => oneMachine(base, closings))), ...sizes }
   },
   async y() {
-    const { besideY } = await import('./compare-yjs.ts')
+    const { compareWithYjs: besideY } = await import('./compare-yjs.ts')
     const { inOneBrowser } = await import('./tabs.ts')
     return served((base) => inOneBrowser((context) => besideY([context, context, context], base)))
   },

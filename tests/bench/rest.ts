@@ -5,8 +5,8 @@ import type { Machine } from '../support/browser.ts'
 import { killMachine } from '../support/kill.ts'
 import { round, wideSpread } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { takenBy } from './machine-cost.ts'
-import type { Taken } from './machine-cost.ts'
+import { usageOf } from './machine-cost.ts'
+import type { ResourceUsage } from './machine-cost.ts'
 import { openCluster, openTab, pause, settled, startMachine } from './tabs.ts'
 
 declare global {
@@ -49,9 +49,9 @@ async function costOf(count: number, base: string): Promise<Figures> {
     const contexts = Array.from({ length: count }, () => machine.context)
     const pages = await openCluster(contexts, base)
     await pause(STILL_MS)
-    const before = await saidBy(pages)
+    const before = await sentBy(pages)
     const { processor, wakes, seconds } = await usagePerSecond(machine.profile)
-    const after = await saidBy(pages)
+    const after = await sentBy(pages)
     return {
       [`rest_${count}_cores_a_tab`]: round(processor / count, 3),
       [`rest_${count}_wakes_a_tab`]: round(wakes / count, 1),
@@ -65,10 +65,10 @@ async function costOf(count: number, base: string): Promise<Figures> {
 }
 
 /** Resource usage per second, averaged over the measurement. */
-async function usagePerSecond(profile: string): Promise<Taken & { readonly seconds: number }> {
-  const [before, startedAt] = [takenBy(profile), performance.now()]
+async function usagePerSecond(profile: string): Promise<ResourceUsage & { readonly seconds: number }> {
+  const [before, startedAt] = [usageOf(profile), performance.now()]
   await pause(MEASURED_MS)
-  const [after, seconds] = [takenBy(profile), (performance.now() - startedAt) / 1_000]
+  const [after, seconds] = [usageOf(profile), (performance.now() - startedAt) / 1_000]
   return { processor: (after.processor - before.processor) / seconds, wakes: (after.wakes - before.wakes) / seconds, seconds }
 }
 
@@ -98,7 +98,7 @@ interface SentTotals {
   readonly wire: number
 }
 
-export async function saidBy(pages: readonly Page[]): Promise<SentTotals> {
+export async function sentBy(pages: readonly Page[]): Promise<SentTotals> {
   const all = await Promise.all(pages.map((page) => page.evaluate(readSentTotals)))
   return all.reduce((sum, { count, bytes, wire }) => ({ count: sum.count + count, bytes: sum.bytes + bytes, wire: sum.wire + wire }))
 }

@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { startNostrRelay } from './nostr-relay.ts'
-import { countFrames, saidBy } from './rest.ts'
+import { countFrames, sentBy } from './rest.ts'
 import { closeTabs, pause, startMachine } from './tabs.ts'
 import { bundle, listen, startYSignaling } from './y-site.ts'
 
@@ -73,7 +73,7 @@ async function play(open: (k: number, name: string) => Promise<Page>, name: stri
   for (const [k, page] of pages.entries()) await page.evaluate((seat) => window.seats.take(seat), k + 1)
   for (const page of pages) await untilSeen(page, 2)
   await pause(CALM_MS)
-  const before = await saidBy(pages)
+  const before = await sentBy(pages)
   for (const [k, page] of pages.entries()) {
     const from = 3 + (k * (SEATS - 2)) / 2
     const starts = await page.evaluate(takeAll, { from, count: (SEATS - 2) / 2, gap: GAP_MS })
@@ -83,7 +83,7 @@ async function play(open: (k: number, name: string) => Promise<Page>, name: stri
     const endOf = new Map(ends)
     seen.push(...starts.map((at, nth) => endOf.get(from + nth)! - at))
   }
-  bytes.push(((await saidBy(pages)).wire - before.wire) / (SEATS - 2))
+  bytes.push(((await sentBy(pages)).wire - before.wire) / (SEATS - 2))
   await pause(CALM_MS)
   const newcomer = await open(2, link)
   await untilSeen(newcomer, SEATS)

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { io } from 'socket.io-client'
 import { WebSocket } from 'ws'
 import { freePort } from '../support/free-port.ts'
-import { emptyPage, startApart } from '../support/site.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
 import { round } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { memoryOf, processorOf } from './server-cost.ts'
@@ -21,7 +21,7 @@ type Join = (nth: number, room: string) => Promise<() => void>
 export async function signaling(): Promise<Figures> {
   let all: Figures = {}
   for (const count of TABS) {
-    const { child: ours, port } = await startApart(emptyPage(), 0, 'localhost', [], { TRUST_PROXY: '1', STUN_PORT: 'off' })
+    const { child: ours, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { TRUST_PROXY: '1', STUN_PORT: 'off' })
     const mine = await costOf(ours, count, (nth, room) => joinOurs(port, nth, room))
     const theirPort = await freePort()
     const child = spawn(process.execPath, ['node_modules/y-webrtc/bin/server.js'], {

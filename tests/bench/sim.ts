@@ -1,6 +1,6 @@
 /** The speed of the simulator on one core. */
 import { bundleSimulator } from '../../scripts/sim-bundle.ts'
-import type { runBareSeed } from '../sim/core/run.ts'
+import type { runCoreSeed } from '../sim/core/run.ts'
 import type { runSeed } from '../sim/harness/run.ts'
 import type { RunResult } from '../sim/harness/run-result.ts'
 import type { Figures } from './figures.ts'
@@ -12,7 +12,7 @@ const SEEDS = 100
 /** Compiled as for `npm run sim` and the tests. */
 export async function simulatorSpeed(): Promise<Figures> {
   const whole = await load<{ runSeed: typeof runSeed }>('tests/sim/harness/run.ts')
-  const bare = await load<{ runBareSeed: typeof runBareSeed }>('tests/sim/core/run.ts')
+  const bare = await load<{ runBareSeed: typeof runCoreSeed }>('tests/sim/core/run.ts')
   const [ofWhole, ofBare] = [await timed((seed) => whole.runSeed({ seed })), await timed((seed) => bare.runBareSeed({ seed }))]
   return {
     sim_events_per_s: Math.round(ofWhole.events / ofWhole.seconds),

@@ -30,7 +30,10 @@ function rowsOf(at: (figure: string) => number): readonly Row[] {
     row('Edits a second, relative to Yjs', 'edits_over_y', '×', { aim: ['at least', 3] }),
     row('Commits a second of the Raft core alone', 'core_commits_per_s', '', { aim: ['at least', 500_000] }),
     row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', atMost(20)),
-    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { comparison: ['the Raft paper', 171], ...atMost(171) }),
+    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', {
+      comparison: ['the Raft paper', 171],
+      ...atMost(171),
+    }),
     row('The same at p99', 'crash_remote_ms_p99', 'ms', { comparison: ['the Raft paper', 415], ...atMost(415) }),
     row('Reload with 50,000 log entries', 'open_50k_ms', 'ms', atMost(2_000)),
     row('A stored list of 10,000 items is on screen', 'reopen_ms', 'ms', atMost(300)),
@@ -42,7 +45,9 @@ function rowsOf(at: (figure: string) => number): readonly Row[] {
     row('The slowest edit reaches all of forty tabs', 'class_40_in_turn_seen_ms_max', 'ms', atMost(1_000)),
     row('A newcomer to a room has its state', 'room_join_ms', 'ms', { comparison: ['y-webrtc', 'room_join_yjs_ms'] }),
     row('Traffic for one room command', 'room_bytes', 'bytes', { comparison: ['y-webrtc', 'room_bytes_yjs'] }),
-    row('Opening a list that only the server has', 'keeper_1000_open_ms_p50', 'ms', { comparison: ['y-websocket', 'y_server_open_ms_p50'] }),
+    row('Opening a list that only the server has', 'keeper_1000_open_ms_p50', 'ms', {
+      comparison: ['y-websocket', 'y_server_open_ms_p50'],
+    }),
     row('An edit through a keeper', 'keeper_1000_edit_ms_p50', 'ms', { comparison: ['y-websocket', 'y_server_edit_ms_p50'] }),
     row('Download for the front page, by gzip', 'front_gzip_kb', 'kB', atMost(70)),
     row('Download for a first visit to a list, by gzip', 'page_gzip_kb', 'kB', atMost(150)),
@@ -72,12 +77,18 @@ export function withFigures(readme: string, results: Results): string {
   const at = lookupIn(results)
   const ms = (figure: string): string => `${rounded(at(figure))} ms`
   const rows = [
-    ['An edit is agreed (three tabs)', `${ms('agreed_leader_ms_p50')} in the leader's tab, ${ms('agreed_follower_ms_p50')} in a follower's`],
+    [
+      'An edit is agreed (three tabs)',
+      `${ms('agreed_leader_ms_p50')} in the leader's tab, ${ms('agreed_follower_ms_p50')} in a follower's`,
+    ],
     ['Edits a second, pipelined', rounded(at('edits_per_s'))],
     ["Failover after the leader's tab closes (five tabs)", ms('handoff_ms_p50')],
     ["Failover after the leader's browser is killed", ms('crash_remote_ms_p50')],
     ['A stored list of 5,000 items is on screen', ms('reopen_ms_full')],
-    ['An idle tab (one of three)', `${round(100 * at('rest_3_cores_a_tab'), 1)} % of a core, ${rounded(at('rest_3_bytes_a_tab'))} bytes a second`],
+    [
+      'An idle tab (one of three)',
+      `${round(100 * at('rest_3_cores_a_tab'), 1)} % of a core, ${rounded(at('rest_3_bytes_a_tab'))} bytes a second`,
+    ],
   ]
   const { machine } = results.tabs!
   const [, cores] = /^(\d+) cores/.exec(machine) ?? []
@@ -96,7 +107,13 @@ function lookupIn(results: Results): (figure: string) => number {
 }
 
 /** Replaces everything between this heading and the next one by a sentence and a table. */
-function withSection(page: string, heading: string, lead: string, columns: readonly string[], rows: readonly (readonly string[])[]): string {
+function withSection(
+  page: string,
+  heading: string,
+  lead: string,
+  columns: readonly string[],
+  rows: readonly (readonly string[])[],
+): string {
   const section = new RegExp(`(?<=\\n## ${heading}\\n\\n).*?(?=\\n## )`, 's')
   if (!section.test(page)) throw new Error(`the page has no section "${heading}"`)
   const table = [columns, columns.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`)

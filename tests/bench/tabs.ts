@@ -108,7 +108,7 @@ export async function settled(pages: readonly Page[]): Promise<Settled> {
 }
 
 /** Like `settled`, without waiting for the machine to be quiet. */
-export async function inTouch(pages: readonly Page[]): Promise<void> {
+export async function untilConnected(pages: readonly Page[]): Promise<void> {
   while ((await ifSettled(pages)) === null) await pause(POLL_MS)
 }
 

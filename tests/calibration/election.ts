@@ -9,7 +9,7 @@ import type { Save } from '../../shared/raft/persistence.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { Entry, Millis, NodeId, Term } from '../../shared/raft/types.ts'
 import { EventQueue } from '../../shared/sim/event-queue.ts'
-import { serverOf, type SceneServer } from '../support/cluster-node.ts'
+import { serverOf, type ScriptedServer } from '../support/cluster-node.ts'
 import { appendEntries } from '../support/cluster-messages.ts'
 import { SETTINGS, configuration, drawnEntry } from '../support/cluster-diagram.ts'
 
@@ -58,7 +58,7 @@ class Election {
   readonly #simulation: Simulation
   readonly #prng: () => number
   /** The running servers. None crashes during the election, so `core` is never null. */
-  readonly #servers = new Map<NodeId, SceneServer>()
+  readonly #servers = new Map<NodeId, ScriptedServer>()
   readonly #events = new EventQueue()
   #now: Millis = 0
   #firstLeader: Term | null = null
@@ -131,16 +131,17 @@ class Election {
 
   #receive(message: Message): void {
     this.#act(message.to, { type: 'message', message })
-    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm) this.#reachedByLeader.add(message.to)
+    if (message.type === 'AppendEntries' && message.term >= this.#server(message.to).core!.currentTerm)
+      this.#reachedByLeader.add(message.to)
   }
 
-  #soonest(): SceneServer {
-    let soonest: SceneServer | null = null
+  #soonest(): ScriptedServer {
+    let soonest: ScriptedServer | null = null
     for (const server of this.#servers.values()) if (soonest === null || server.wake < soonest.wake) soonest = server
     return soonest!
   }
 
-  #server(id: NodeId): SceneServer {
+  #server(id: NodeId): ScriptedServer {
     return this.#servers.get(id)!
   }
 }

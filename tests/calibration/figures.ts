@@ -86,7 +86,7 @@ export interface Machines {
 export const LAN: Machines = { latency: () => 0.25, save: (random) => -7.25 * Math.log(1 - random) }
 
 /** The same 15 ms broadcast time with no jitter, so that only the timeouts are random. */
-export const CLOCKWORK: Machines = { latency: () => 7.5, save: () => 0 }
+export const NO_JITTER: Machines = { latency: () => 7.5, save: () => 0 }
 
 /**
  * Measures downtime with five servers, heartbeats at half the minimum timeout, a crash at a random moment between two heartbeats, and four

@@ -2,7 +2,7 @@
  * `npm run calibrate`: prints the tables in docs/evidence.md that compare our elections with published results. An optional argument sets
  * the number of elections.
  */
-import { CLOCKWORK, FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitVoteRate } from './figures.ts'
+import { NO_JITTER, FIGURE_16, LAN, SPLIT_CASES, measureDowntime, measureSplitVotes, splitVoteRate } from './figures.ts'
 import type { Downtime } from './figures.ts'
 
 const elections = Number(process.argv[2] ?? 10_000)
@@ -23,6 +23,6 @@ row('election timeout', 'published', 'ours', 'ours with pre-vote', 'ours without
 row('---', '---', '---', '---', '---')
 for (const one of FIGURE_16) {
   const ours = [measureDowntime(one, LAN, elections, false), measureDowntime(one, LAN, elections, true)]
-  const noJitter = measureDowntime(one, CLOCKWORK, Math.min(elections, 2_000), false)
+  const noJitter = measureDowntime(one, NO_JITTER, Math.min(elections, 2_000), false)
   row(`${one.electionMin}-${one.electionMax}`, rounded(one.published), ...[...ours, noJitter].map(rounded))
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { TabClock, messageTasks, timerAlarm, type OneTimer } from '../../shared/adapters/clock.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
-import { clockScenes, type ClockEnvironment } from './clock.ts'
+import { clockScenarios, type ClockEnvironment } from './clock.ts'
 
 const memory = (): ClockEnvironment => {
   const clock = new MemoryClock()
@@ -15,12 +15,12 @@ const timers = (): ClockEnvironment => ({
 })
 
 describe('Clock in memory', () => {
-  const scenes = clockScenes.filter(({ title }) => !title.includes('run fast')) // The memory clock does not advance while it is read.
+  const scenes = clockScenarios.filter(({ title }) => !title.includes('run fast')) // The memory clock does not advance while it is read.
   test.each(scenes)('$title', ({ play }) => play(memory()))
 })
 
 describe('Clock over timers', () => {
-  test.each(clockScenes)('$title', ({ play }) => play(timers()))
+  test.each(clockScenarios)('$title', ({ play }) => play(timers()))
 })
 
 describe('TabClock with misbehaving system clocks', () => {

@@ -1,6 +1,6 @@
 /** The contract of every Clock. */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
-import { check, same, within, type Scene } from './scenario.ts'
+import { check, same, within, type ContractScenario } from './scenario.ts'
 
 export interface ClockEnvironment {
   readonly clock: Clock
@@ -10,7 +10,7 @@ export interface ClockEnvironment {
 
 const TIMEOUT_MS = 20_000
 
-export const clockScenes: readonly Scene<ClockEnvironment>[] = [
+export const clockScenarios: readonly ContractScenario<ClockEnvironment>[] = [
   {
     title: 'the clock advances and never goes back',
     async play({ clock, later }) {

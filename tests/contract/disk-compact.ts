@@ -1,10 +1,10 @@
 /** The contract of every Disk for journals that are compacted while they are open (J7). */
 import { BIRTH, bytes, created, noise, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
-import { check, same, type Scene } from './scenario.ts'
+import { check, same, type ContractScenario } from './scenario.ts'
 
 const COLLISION = { ok: false, error: { type: 'collision' } } as const
 
-export const compactScenes: readonly Scene<DiskEnvironment>[] = [
+export const compactionScenarios: readonly ContractScenario<DiskEnvironment>[] = [
   {
     title: 'compact() deletes older records except the first of this opening, and numbering continues',
     async play(environment) {

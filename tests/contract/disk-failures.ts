@@ -1,8 +1,8 @@
 /** The Disk contract for failed writes: the quota is exceeded, or a transaction is aborted. */
 import { BIRTH, bytes, created, noise, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
-import { check, same, type Scene } from './scenario.ts'
+import { check, same, type ContractScenario } from './scenario.ts'
 
-export const troubleScenes: readonly Scene<DiskEnvironment>[] = [
+export const failureScenarios: readonly ContractScenario<DiskEnvironment>[] = [
   {
     // This scenario comes first, because Chromium caches the free quota for half a minute.
     title: 'a write beyond the quota fails as full, stores nothing, and succeeds under the same number later',

@@ -1,12 +1,12 @@
 /** The Disk contract for a database connection that the browser closes: the adapter must find out from the journal what was stored. */
 import { BIRTH, bytes, created, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
 import type { Loss } from './lose.ts'
-import { same, type Scene } from './scenario.ts'
+import { same, type ContractScenario } from './scenario.ts'
 
 const LOSSES: readonly Loss[] = ['idle', 'stored', 'not-stored']
 const OK = { ok: true, value: null } as const
 
-export const lostScenes: readonly Scene<DiskEnvironment>[] = [
+export const lostConnectionScenarios: readonly ContractScenario<DiskEnvironment>[] = [
   {
     title: 'a save whose connection is lost is stored once, and so is what follows',
     needs: 'lose',

@@ -1,15 +1,15 @@
 /** The contract of every Disk (J1 to J8). */
 import type { JournalRecord } from '../../shared/host/ports.ts'
 import { BIRTH, bytes, created, opened, record, saved, stored, type DiskEnvironment } from './disk-environment.ts'
-import { compactScenes } from './disk-compact.ts'
-import { lostScenes } from './disk-lost.ts'
-import { troubleScenes } from './disk-failures.ts'
-import { check, same, within, type Scene } from './scenario.ts'
+import { compactionScenarios } from './disk-compact.ts'
+import { lostConnectionScenarios } from './disk-lost.ts'
+import { failureScenarios } from './disk-failures.ts'
+import { check, same, within, type ContractScenario } from './scenario.ts'
 
-export const diskScenes: readonly Scene<DiskEnvironment>[] = [
-  ...troubleScenes,
-  ...compactScenes,
-  ...lostScenes,
+export const diskScenarios: readonly ContractScenario<DiskEnvironment>[] = [
+  ...failureScenarios,
+  ...compactionScenarios,
+  ...lostConnectionScenarios,
   {
     title: 'create() stores its record under number 1',
     async play(environment) {

@@ -9,9 +9,9 @@ import { KeeperOutbox } from '../../server/keeper/outbox.ts'
 import { KeeperRegistry } from '../../server/keeper/registry.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { created } from './disk-environment.ts'
-import { diskScenes } from './disk.ts'
-import { outboxScenes } from './outbox.ts'
-import { registryScenes } from './registry.ts'
+import { diskScenarios } from './disk.ts'
+import { outboxScenarios } from './outbox.ts'
+import { registryScenarios } from './registry.ts'
 import { playable } from './scenario.ts'
 import { unused } from './environments.ts'
 
@@ -58,9 +58,9 @@ const originEnvironment = () => {
 }
 
 describe("a keeper's database", () => {
-  test.each(playable(diskScenes, diskEnvironment()))('Disk: $title', ({ play }) => play(diskEnvironment()))
-  test.each(registryScenes)('Registry: $title', ({ play }) => play(originEnvironment()))
-  test.each(outboxScenes)('Outbox: $title', ({ play }) => play(originEnvironment()))
+  test.each(playable(diskScenarios, diskEnvironment()))('Disk: $title', ({ play }) => play(diskEnvironment()))
+  test.each(registryScenarios)('Registry: $title', ({ play }) => play(originEnvironment()))
+  test.each(outboxScenarios)('Outbox: $title', ({ play }) => play(originEnvironment()))
 })
 
 test("a keeper's journal can be read after its folder was closed and reopened", async () => {

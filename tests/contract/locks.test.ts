@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest'
 import { TabClock, messageTasks, timerAlarm } from '../../shared/adapters/clock.ts'
 import { MemoryMachine, type MemoryLocks } from '../../shared/adapters/memory-locks.ts'
-import { LocalDocument, locksScenes, type LocksDocument, type LocksEnvironment } from './locks.ts'
+import { LocalDocument, locksScenarios, type LocksDocument, type LocksEnvironment } from './locks.ts'
 import { playable } from './scenario.ts'
 import { unused } from './environments.ts'
 
@@ -21,5 +21,5 @@ function memory(): LocksEnvironment {
 }
 
 describe('Locks in memory', () => {
-  test.each(playable(locksScenes, memory()))('$title', ({ play }) => play(memory()))
+  test.each(playable(locksScenarios, memory()))('$title', ({ play }) => play(memory()))
 })

@@ -1,6 +1,6 @@
 /** The contract of every Locks, between documents that open and die. A document may be a real tab. */
 import type { HeldLock, Locks } from '../../shared/supervisor/ports.ts'
-import { check, same, type Scene } from './scenario.ts'
+import { check, same, type ContractScenario } from './scenario.ts'
 
 /** The locks of one document, with results that can be serialised out of a page. */
 export interface LocksDocument {
@@ -78,7 +78,7 @@ export class LocalDocument implements LocksDocument {
 /** Longer than any scenario takes. */
 const TIMEOUT_MS = 20_000
 
-export const locksScenes: readonly Scene<LocksEnvironment>[] = [
+export const locksScenarios: readonly ContractScenario<LocksEnvironment>[] = [
   {
     title: 'only one document holds a lock, until it releases it',
     async play({ open, name }) {

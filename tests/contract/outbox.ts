@@ -1,11 +1,11 @@
 /** The contract of every Outbox: commands that were put and are not settled are there for the next page, in order. */
 import type { Outbox, OutboxSession } from '../../shared/supervisor/ports.ts'
-import { same, type Scene } from './scenario.ts'
+import { same, type ContractScenario } from './scenario.ts'
 import type { OriginEnvironment } from './registry.ts'
 
 const command = (seq: number): Uint8Array => Uint8Array.of(seq, seq)
 
-export const outboxScenes: readonly Scene<OriginEnvironment>[] = [
+export const outboxScenarios: readonly ContractScenario<OriginEnvironment>[] = [
   {
     title: 'a room without commands has no sessions',
     async play(environment) {

@@ -1,7 +1,7 @@
 /** The contract of every Registry: it remembers everything across pages, and its machine id never changes. */
 import type { ListRecord, NodeRecord, Outbox, Registry } from '../../shared/supervisor/ports.ts'
 import type { Loss } from './lose.ts'
-import { check, same, type Scene } from './scenario.ts'
+import { check, same, type ContractScenario } from './scenario.ts'
 
 export interface OriginEnvironment {
   /** Another page of the same browser, with its stored data. */
@@ -24,7 +24,7 @@ const list = (room: string, visitedAt: number, name = 'Groceries'): ListRecord =
 
 const node = (node: string, room: string): NodeRecord => ({ node, room, lastTerm: 1, lastIndex: 2, incarnation: 3, retired: false })
 
-export const registryScenes: readonly Scene<OriginEnvironment>[] = [
+export const registryScenarios: readonly ContractScenario<OriginEnvironment>[] = [
   {
     title: 'pages that ask concurrently get the same machine id and the same person id',
     async play(environment) {

@@ -1,5 +1,5 @@
 /** A contract is a list of scenarios: plain functions that throw on failure, so that they run both in Vitest and in a page. */
-export interface Scene<Environment> {
+export interface ContractScenario<Environment> {
   readonly title: string
   /** What the environment must support for this scenario. Otherwise it is skipped. */
   readonly needs?: keyof Environment
@@ -7,9 +7,9 @@ export interface Scene<Environment> {
 }
 
 export function playable<Environment extends object>(
-  scenarios: readonly Scene<Environment>[],
+  scenarios: readonly ContractScenario<Environment>[],
   environment: Environment,
-): readonly Scene<Environment>[] {
+): readonly ContractScenario<Environment>[] {
   return scenarios.filter(({ needs }) => needs === undefined || environment[needs] !== undefined)
 }
 

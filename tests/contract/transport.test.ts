@@ -1,7 +1,7 @@
 import { describe, test, vi } from 'vitest'
 import { MemoryNet } from '../../shared/adapters/memory-transport.ts'
 import { Recorder } from '../support/recorder.ts'
-import { transportScenes } from './transport.ts'
+import { transportScenarios } from './transport.ts'
 import type { TransportEnvironment } from './watched.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -20,5 +20,5 @@ function memoryEnvironment(): TransportEnvironment {
 }
 
 describe('Transport in memory', () => {
-  for (const { title, play } of transportScenes) test(title, () => play(memoryEnvironment()))
+  for (const { title, play } of transportScenarios) test(title, () => play(memoryEnvironment()))
 })

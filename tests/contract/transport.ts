@@ -1,10 +1,10 @@
 /** The contract of every Transport. */
 import { LIMITS } from '../../shared/limits.ts'
-import { same, type Scene } from './scenario.ts'
-import { bytesOf, isOf, Watched, type TransportEnvironment } from './watched.ts'
+import { same, type ContractScenario } from './scenario.ts'
+import { bytesOf, isOf, ObservedTab, type TransportEnvironment } from './watched.ts'
 
-async function linked(environment: TransportEnvironment): Promise<readonly [Watched, Watched]> {
-  const [a, b] = [await Watched.opened(environment), await Watched.opened(environment)]
+async function linked(environment: TransportEnvironment): Promise<readonly [ObservedTab, ObservedTab]> {
+  const [a, b] = [await ObservedTab.opened(environment), await ObservedTab.opened(environment)]
   await Promise.all([a.untilUp(b), b.untilUp(a)])
   return [a, b]
 }
@@ -13,7 +13,7 @@ async function linked(environment: TransportEnvironment): Promise<readonly [Watc
  * Resends until the message arrives. On a busy machine a link can time out, which loses what was sent on it. Either tab may be the last to
  * see the next link, so the message is resent after an `up` in either, and may arrive twice.
  */
-async function deliver(a: Watched, b: Watched, message: string): Promise<void> {
+async function deliver(a: ObservedTab, b: ObservedTab, message: string): Promise<void> {
   const hasArrived = (): boolean => b.messagesFrom(a).includes(message)
   while (!hasArrived()) {
     const [upsOfA, upsOfB] = [a.hellosOf(b).length, b.hellosOf(a).length]
@@ -25,17 +25,17 @@ async function deliver(a: Watched, b: Watched, message: string): Promise<void> {
   }
 }
 
-export const transportScenes: readonly Scene<TransportEnvironment>[] = [
+export const transportScenarios: readonly ContractScenario<TransportEnvironment>[] = [
   {
     title: 'each of three tabs links once to both others and receives their HELLOs',
     async play(environment) {
-      const tabs = [await Watched.opened(environment), await Watched.opened(environment), await Watched.opened(environment)]
+      const tabs = [await ObservedTab.opened(environment), await ObservedTab.opened(environment), await ObservedTab.opened(environment)]
       for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.untilUp(other)
-      for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.say(other, 'in touch')
+      for (const tab of tabs) for (const other of tabs) if (tab !== other) await tab.sendText(other, 'in touch')
       for (const tab of tabs) {
         for (const other of tabs) {
           if (tab === other) continue
-          await tab.untilHears(other, 'in touch')
+          await tab.untilReceives(other, 'in touch')
           same(tab.hellosOf(other), [`hello of ${other.id}`], `what ${tab.id} knows of ${other.id}`)
         }
       }
@@ -46,10 +46,10 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     async play(environment) {
       const [a, b] = await linked(environment)
       const texts = Array.from({ length: 200 }, (_, at) => `message ${at}`)
-      await Promise.all(texts.flatMap((text) => [a.say(b, text), b.say(a, text)]))
-      await Promise.all([b.untilHears(a, texts.at(-1)!), a.untilHears(b, texts.at(-1)!)])
-      same(b.heardFrom(a), texts, 'what b heard')
-      same(a.heardFrom(b), texts, 'what a heard')
+      await Promise.all(texts.flatMap((text) => [a.sendText(b, text), b.sendText(a, text)]))
+      await Promise.all([b.untilReceives(a, texts.at(-1)!), a.untilReceives(b, texts.at(-1)!)])
+      same(b.textsFrom(a), texts, 'what b heard')
+      same(a.textsFrom(b), texts, 'what a heard')
     },
   },
   {
@@ -67,14 +67,14 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     title: 'a message to an unknown tab, to the sender itself, or beyond the size limit is dropped silently',
     async play(environment) {
       const [a, b] = await linked(environment)
-      await a.say(a, 'to itself')
+      await a.sendText(a, 'to itself')
       await a.call('send', 'nobody', bytesOf('x'))
       await a.call('send', b.id, `pattern:${LIMITS.messageBytes + 1}`)
       await a.call('refuse', 'nobody', 'never met')
-      await a.say(b, 'after')
-      await b.untilHears(a, 'after')
-      same(b.heardFrom(a), ['after'], 'what b heard')
-      same(a.heardFrom(a), [], 'what a heard of itself')
+      await a.sendText(b, 'after')
+      await b.untilReceives(a, 'after')
+      same(b.textsFrom(a), ['after'], 'what b heard')
+      same(a.textsFrom(a), [], 'what a heard of itself')
     },
   },
   {
@@ -83,28 +83,28 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       const [a, b] = await linked(environment)
       await a.call('setHello', bytesOf('changed'))
       await b.until('hears the new hello', () => b.hellosOf(a).includes('changed'))
-      same(b.told.filter(({ type }) => type === 'down').length, 0, 'how often down')
-      same(b.told.at(-1)?.type, 'hello', 'how it was told')
+      same(b.received.filter(({ type }) => type === 'down').length, 0, 'how often down')
+      same(b.received.at(-1)?.type, 'hello', 'how it was told')
     },
   },
   {
     title: 'a cut drops messages both ways and reports down; after healing, the link is up with the current HELLO',
     async play(environment) {
       const [a, b] = await linked(environment)
-      const c = await Watched.opened(environment)
+      const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c)])
       await a.call('cut', [b.id])
-      await Promise.all([a.say(b, 'lost'), b.say(a, 'lost'), a.call('setHello', bytesOf('said during the cut'))])
+      await Promise.all([a.sendText(b, 'lost'), b.sendText(a, 'lost'), a.call('setHello', bytesOf('said during the cut'))])
       await Promise.all([a.untilDown(b), b.untilDown(a)])
-      await Promise.all([a.say(b, 'lost too'), b.say(a, 'lost too')])
-      await a.say(c, 'others hear me')
-      await c.untilHears(a, 'others hear me')
+      await Promise.all([a.sendText(b, 'lost too'), b.sendText(a, 'lost too')])
+      await a.sendText(c, 'others hear me')
+      await c.untilReceives(a, 'others hear me')
 
       await a.call('heal')
       await Promise.all([a.untilUp(b, 2), b.untilUp(a, 2)])
-      await Promise.all([a.say(b, 'found'), b.say(a, 'found')])
-      await Promise.all([b.untilHears(a, 'found'), a.untilHears(b, 'found')])
-      same([b.heardFrom(a), a.heardFrom(b)], [['found'], ['found']], 'what came through')
+      await Promise.all([a.sendText(b, 'found'), b.sendText(a, 'found')])
+      await Promise.all([b.untilReceives(a, 'found'), a.untilReceives(b, 'found')])
+      same([b.textsFrom(a), a.textsFrom(b)], [['found'], ['found']], 'what came through')
       same(b.hellosOf(a).at(-1), 'said during the cut', 'the hello of a')
     },
   },
@@ -115,7 +115,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       await Promise.all([a.call('cut', [b.id]), b.call('cut', [a.id])])
       await Promise.all([a.untilDown(b), b.untilDown(a)])
       await a.call('heal')
-      const c = await Watched.opened(environment)
+      const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), c.untilUp(a)])
       same(a.hellosOf(b).length, 1, 'how often a met b')
       await b.call('heal')
@@ -126,19 +126,19 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
     title: 'a farewell is the last message of a link, and a peer that gets none still sees the link go down',
     async play(environment) {
       const [a, b] = await linked(environment)
-      const c = await Watched.opened(environment)
+      const c = await ObservedTab.opened(environment)
       await Promise.all([c.untilUp(a), c.untilUp(b), a.untilUp(c), b.untilUp(c)])
       await a.call('farewell', [[b.id, bytesOf('f'.repeat(1024))]])
       await Promise.all([b.untilDown(a), c.untilDown(a)])
-      same(b.heardFrom(a), ['f'.repeat(1024)], 'the last words to b')
-      same(c.heardFrom(a), [], 'the last words to c')
+      same(b.textsFrom(a), ['f'.repeat(1024)], 'the last words to b')
+      same(c.textsFrom(a), [], 'the last words to c')
       same(
-        b.told.slice(-2).map(({ type }) => type),
+        b.received.slice(-2).map(({ type }) => type),
         ['message', 'down'],
         'how it ended',
       )
-      await b.say(c, 'we stay')
-      await c.untilHears(b, 'we stay')
+      await b.sendText(c, 'we stay')
+      await c.untilReceives(b, 'we stay')
     },
   },
   {
@@ -148,7 +148,7 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       await a.call('send', b.id, `pattern:${1024 * 1024}`)
       await a.call('farewell', [[b.id, bytesOf('bye')]])
       await b.untilDown(a)
-      same(b.heardFrom(a).at(-1), 'bye', 'the last words')
+      same(b.textsFrom(a).at(-1), 'bye', 'the last words')
     },
   },
   {
@@ -158,12 +158,12 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       await a.call('refuse', b.id, 'another cluster – “über”')
       await b.until('is told', (told) => told.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'))
       await Promise.all([b.untilDown(a), a.untilDown(b)])
-      const c = await Watched.opened(environment)
+      const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c), c.untilUp(a), c.untilUp(b)])
-      await Promise.all([a.say(b, 'x'), b.say(a, 'x'), c.say(a, 'last'), c.say(b, 'last')])
-      await Promise.all([a.untilHears(c, 'last'), b.untilHears(c, 'last')])
+      await Promise.all([a.sendText(b, 'x'), b.sendText(a, 'x'), c.sendText(a, 'last'), c.sendText(b, 'last')])
+      await Promise.all([a.untilReceives(c, 'last'), b.untilReceives(c, 'last')])
       same([a.hellosOf(b).length, b.hellosOf(a).length], [1, 1], 'how often they met')
-      same([a.heardFrom(b), b.heardFrom(a)], [[], []], 'what they heard of each other')
+      same([a.textsFrom(b), b.textsFrom(a)], [[], []], 'what they heard of each other')
     },
   },
   {
@@ -172,8 +172,8 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       const [a, b] = await linked(environment)
       await a.call('close')
       await b.untilDown(a)
-      const before = a.told.length
-      await b.say(a, 'x')
+      const before = a.received.length
+      await b.sendText(a, 'x')
       for (const [name, ...args] of [
         ['send', b.id, bytesOf('x')],
         ['setHello', bytesOf('x')],
@@ -184,11 +184,11 @@ export const transportScenes: readonly Scene<TransportEnvironment>[] = [
       ] as const) {
         await a.call(name, ...args)
       }
-      const c = await Watched.opened(environment)
+      const c = await ObservedTab.opened(environment)
       await c.untilUp(b)
-      same(a.told.length, before, 'how much a was told')
+      same(a.received.length, before, 'how much a was told')
       same(
-        c.told.some((event) => isOf(event, a)),
+        c.received.some((event) => isOf(event, a)),
         false,
         'c meets a',
       )

@@ -2,7 +2,7 @@
 import { IDBFactory } from 'fake-indexeddb'
 import 'fake-indexeddb/auto'
 import { expect, test } from 'vitest'
-import { LastWords } from '../../client/storage/unload-outbox.ts'
+import { UnloadOutbox } from '../../client/storage/unload-outbox.ts'
 import { OriginDatabase } from '../../client/storage/origin-database.ts'
 import { DatabaseOutbox } from '../../client/storage/outbox.ts'
 import { DatabaseRegistry } from '../../client/storage/registry.ts'
@@ -23,7 +23,7 @@ function browser() {
   const [factory, webStorage] = [new IDBFactory(), storage()]
   const open = () => {
     const page = new EventTarget()
-    const database = new OriginDatabase(factory, undefined, new LastWords(page, webStorage))
+    const database = new OriginDatabase(factory, undefined, new UnloadOutbox(page, webStorage))
     return { page, outbox: new DatabaseOutbox(database), registry: new DatabaseRegistry(database), database }
   }
   return { open, kept: webStorage }

@@ -28,17 +28,17 @@ export const bytesOf = (text: string): string => toBase64(new TextEncoder().enco
 const textOf = (base64: string): string => new TextDecoder().decode(fromBase64(base64))
 
 /** A tab and all its events so far. */
-export class Watched {
+export class ObservedTab {
   readonly tab: TransportTab
-  readonly told: TransportEvent[] = []
+  readonly received: TransportEvent[] = []
   #asking: Promise<void> | null = null
 
   constructor(tab: TransportTab) {
     this.tab = tab
   }
 
-  static async opened(environment: TransportEnvironment, hello?: string): Promise<Watched> {
-    const watched = new Watched(await environment.open())
+  static async opened(environment: TransportEnvironment, hello?: string): Promise<ObservedTab> {
+    const watched = new ObservedTab(await environment.open())
     await watched.call('setHello', bytesOf(hello ?? `hello of ${watched.id}`))
     return watched
   }
@@ -54,61 +54,61 @@ export class Watched {
   /** Waits until the condition holds for all events so far. */
   async until(what: string, holds: (events: readonly TransportEvent[]) => boolean): Promise<void> {
     const wait = async () => {
-      while (!holds(this.told)) await this.#more()
+      while (!holds(this.received)) await this.#more()
     }
     await within(TIMEOUT_MS, `${this.id}: ${what}`, wait()).catch((error: unknown) => {
-      throw new Error(`${String(error)} after ${this.picture()}`)
+      throw new Error(`${String(error)} after ${this.describeEvents()}`)
     })
   }
 
   /** Only one request at a time, however many callers are waiting. */
   #more(): Promise<void> {
-    this.#asking ??= this.tab.events(this.told.length).then((events) => {
+    this.#asking ??= this.tab.events(this.received.length).then((events) => {
       this.#asking = null
-      this.told.push(...events)
+      this.received.push(...events)
     })
     return this.#asking
   }
 
-  untilUp(other: Watched, times = 1): Promise<void> {
+  untilUp(other: ObservedTab, times = 1): Promise<void> {
     return this.until(
       `up with ${other.id}`,
       (events) => events.filter(({ type, ...rest }) => type === 'up' && isOf(rest, other)).length >= times,
     )
   }
 
-  untilDown(other: Watched, times = 1): Promise<void> {
+  untilDown(other: ObservedTab, times = 1): Promise<void> {
     return this.until(
       `down with ${other.id}`,
       (events) => events.filter(({ type, ...rest }) => type === 'down' && isOf(rest, other)).length >= times,
     )
   }
 
-  untilHears(other: Watched, text: string): Promise<void> {
-    return this.until(`hears ${text.slice(0, 30)}`, () => this.heardFrom(other).includes(text))
+  untilReceives(other: ObservedTab, text: string): Promise<void> {
+    return this.until(`hears ${text.slice(0, 30)}`, () => this.textsFrom(other).includes(text))
   }
 
-  messagesFrom(other: Watched): readonly string[] {
-    return this.told.flatMap((event) => (event.type === 'message' && event.tab === other.id ? [event.message] : []))
+  messagesFrom(other: ObservedTab): readonly string[] {
+    return this.received.flatMap((event) => (event.type === 'message' && event.tab === other.id ? [event.message] : []))
   }
 
-  heardFrom(other: Watched): readonly string[] {
+  textsFrom(other: ObservedTab): readonly string[] {
     return this.messagesFrom(other).map((message) => (message.includes(':') ? message : textOf(message)))
   }
 
-  hellosOf(other: Watched): readonly string[] {
-    return this.told.flatMap((event) =>
+  hellosOf(other: ObservedTab): readonly string[] {
+    return this.received.flatMap((event) =>
       (event.type === 'up' || event.type === 'hello') && event.tab === other.id ? [textOf(event.hello)] : [],
     )
   }
 
-  say(other: Watched, text: string): Promise<void> {
+  sendText(other: ObservedTab, text: string): Promise<void> {
     return this.call('send', other.id, bytesOf(text))
   }
 
-  picture(): string {
-    return this.told.map((event) => JSON.stringify(event).slice(0, 80)).join('\n')
+  describeEvents(): string {
+    return this.received.map((event) => JSON.stringify(event).slice(0, 80)).join('\n')
   }
 }
 
-export const isOf = (event: object, other: Watched): boolean => 'tab' in event && event.tab === other.id
+export const isOf = (event: object, other: ObservedTab): boolean => 'tab' in event && event.tab === other.id

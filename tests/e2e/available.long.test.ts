@@ -3,16 +3,17 @@
  * agreed later.
  */
 import { afterAll, expect, test } from 'vitest'
-import { leftBehind, twoAges } from '../support/available.ts'
+import { newcomerWithoutLeader, mixedVersionsWithoutLeader } from '../support/available.ts'
 import { killMachine } from '../support/kill.ts'
-import { serveSiteApart, type SiteApart } from '../support/site.ts'
+import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
-let site: SiteApart
-const environment = new TestEnvironment(async () => (site = await serveSiteApart()))
+let site: SiteProcess
+const environment = new TestEnvironment(async () => (site = await serveSiteProcess()))
 afterAll(() => environment.close())
 
-for (const { title, play } of [leftBehind, twoAges]) test(title, () => environment.play((scenario) => play(scenario, site)))
+for (const { title, play } of [newcomerWithoutLeader, mixedVersionsWithoutLeader])
+  test(title, () => environment.play((scenario) => play(scenario, site)))
 
 test("without a leader, a second tab takes over the node and the pending edits of its browser's closed first tab", () =>
   environment.play(async (scenario) => {

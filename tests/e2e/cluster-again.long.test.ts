@@ -17,7 +17,7 @@ describe('reloading a tab', () => {
         const before = (await tab.status())!
         await tab.reload()
         await scenario.until(`${who} is there again`, async () => (await tab.status())?.id === before.id)
-        await scenario.seated(tabs)
+        await scenario.untilJoined(tabs)
         expect((await tab.status())!.hosted).toEqual([before.id])
         for (const other of tabs) await other.add(`${other.name} after ${who}`)
         expect((await scenario.agree()).filter((text) => text.endsWith(who))).toHaveLength(tabs.length)

@@ -9,7 +9,7 @@ describe('one tab', () => {
   test('a single tab creates a list, edits it, and reopens it as the same node after a reload', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.open('A', 'A1')
-      await tab.found('Island weekend')
+      await tab.createList('Island weekend')
       await tab.page.getByRole('heading', { name: 'Island weekend' }).waitFor()
       expect(new URL(tab.link).hash).toMatch(/^#[\w-]{22}$/)
       await tab.page.getByText('Yours alone for now.').waitFor()

@@ -1,14 +1,14 @@
 /** Network partitions, absent peers and a dead signaling server. The page explains each state and loses no edits. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { serveSiteApart, type SiteApart } from '../support/site.ts'
+import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import type { Flotilla } from '../../client/tab/console.ts'
 
 declare const flotilla: Flotilla
 
-let site: SiteApart
-const environment = new TestEnvironment(async () => (site = await serveSiteApart()))
+let site: SiteProcess
+const environment = new TestEnvironment(async () => (site = await serveSiteProcess()))
 afterAll(() => environment.close())
 
 const countOf = (texts: readonly string[], text: string): number => texts.filter((other) => other === text).length
@@ -24,7 +24,7 @@ async function signalingSwitch(tab: Tab): Promise<{ isOn: boolean }> {
 describe('§5.4: five tabs partitioned into three and two', () => {
   test('in a 3/2 partition the majority commits, the minority keeps its edits pending across a reload, and healing applies them exactly once', () =>
     environment.play(async (scenario) => {
-      scenario.expectTrouble(/socket\.io|ERR_FAILED|WebSocket/)
+      scenario.allowErrors(/socket\.io|ERR_FAILED|WebSocket/)
       const tabs = await scenario.cluster(['A', 'B', 'C', 'D', 'E'], 'Cut in two')
       await tabs[0]!.addAll(['Before'])
       await scenario.agree()
@@ -40,8 +40,8 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       )
       for (const [i, tab] of few.entries()) await tab.add(`Few ${i + 1}`)
       for (const tab of few) {
-        await tab.slip('Waiting for').waitFor()
-        await tab.slip('kept here until the list is open there, too').waitFor()
+        await tab.notice('Waiting for').waitFor()
+        await tab.notice('kept here until the list is open there, too').waitFor()
         await tab.page.getByRole('button', { name: 'Cluster: 2 of 5 tabs in touch' }).waitFor()
         await tab.page
           .getByRole('img', { name: /^Not yet agreed, stored in \d of 5 tabs$/ })
@@ -84,23 +84,25 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       const texts = await scenario.agree(tabs)
       expect(texts.toSorted()).toEqual(['Before', 'Few 1', 'Few 2', 'Many 1', 'Many 2', 'Many 3'])
       await told
-      await scenario.seated(tabs)
+      await scenario.untilJoined(tabs)
     }))
 })
 
 describe('the signaling server', () => {
   test('connected tabs keep agreeing edits while the signaling server is down, and a new tab joins after its restart', () =>
     environment.play(async (scenario) => {
-      scenario.expectTrouble(/socket\.io|ERR_CONNECTION_REFUSED|WebSocket/)
+      scenario.allowErrors(/socket\.io|ERR_CONNECTION_REFUSED|WebSocket/)
       const tabs = await scenario.cluster(['A', 'A', 'B'], 'No introductions')
       await site.kill()
-      await scenario.until('all tabs see that signaling is down', async () => (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'down'))
+      await scenario.until('all tabs see that signaling is down', async () =>
+        (await scenario.statuses(tabs)).every(({ signaling }) => signaling === 'down'),
+      )
       for (const tab of tabs) await tab.add(`${tab.name} meanwhile`)
       expect(await scenario.agree(tabs)).toHaveLength(3)
-      await tabs[2]!.slip('Nobody else can join right now').waitFor()
+      await tabs[2]!.notice('Nobody else can join right now').waitFor()
       await site.restart()
       const late = await scenario.open('B', 'B4', tabs[0]!.link)
-      await scenario.seated([...tabs, late])
+      await scenario.untilJoined([...tabs, late])
       await late.add('late')
       expect(await scenario.agree()).toHaveLength(4)
       await scenario.until('all tabs see that signaling is up', async () =>
@@ -112,7 +114,7 @@ describe('the signaling server', () => {
 describe('opening a list whose members are offline', () => {
   test('a tab that opens a share link while all members are offline waits, creates no list, and joins when a member returns', () =>
     environment.play(async (scenario) => {
-      const first = await scenario.found('A', 'A1', 'Holidays')
+      const first = await scenario.createList('A', 'A1', 'Holidays')
       const { link } = first
       await first.addAll(['Passport'])
       await first.close()
@@ -128,7 +130,7 @@ describe('opening a list whose members are offline', () => {
 
       const again = await scenario.open('A', 'A4', link)
       await scenario.until('the waiting tab has joined', async () => (await waiting.items()).length === 1)
-      await scenario.seated([again, waiting])
+      await scenario.untilJoined([again, waiting])
       await waiting.add('Towels')
       expect(await scenario.agree([again, waiting])).toEqual(['Passport', 'Towels'])
     }))

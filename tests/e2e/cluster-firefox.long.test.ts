@@ -17,10 +17,10 @@ describe.skipIf(findFirefox() === null)('Firefox in a Chromium cluster', () => {
     environment.play(async (scenario) => {
       const chromium = await scenario.cluster(['A', 'A'], 'Two kinds')
       firefox = await startFirefox()
-      const fox = scenario.take(new FirefoxTab('F3', await firefox.newPage()))
+      const fox = scenario.track(new FirefoxTab('F3', await firefox.newPage()))
       await fox.open(chromium[0]!.link)
       const tabs = [...chromium, fox]
-      await scenario.seated(tabs)
+      await scenario.untilJoined(tabs)
 
       await fox.add('From Firefox')
       await chromium[0]!.add('From Chromium')

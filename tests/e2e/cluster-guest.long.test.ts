@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
-import { goOn } from '../support/force-new-cluster.ts'
+import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
@@ -21,7 +21,7 @@ function fromElsewhere(link: string): string {
 
 test('a guest reads and edits the list, shows a notice, never votes, and replaces its old learner after a reload', () =>
   environment.play(async (scenario) => {
-    const voter = await scenario.found('A', 'A1', 'Potluck')
+    const voter = await scenario.createList('A', 'A1', 'Potluck')
     await voter.add('Bread')
     const guest = await scenario.open('B', 'guest', fromElsewhere(voter.link))
     expect(await guest.page.evaluate(() => [isSecureContext, 'locks' in navigator])).toEqual([false, false])
@@ -30,7 +30,7 @@ test('a guest reads and edits the list, shows a notice, never votes, and replace
       const { id } = (await guest.status())!
       return id !== null && learners.includes(id) && !voters.includes(id)
     })
-    await guest.slip('This page forgets the list when you close it').waitFor()
+    await guest.notice('This page forgets the list when you close it').waitFor()
     await guest.add('Cake')
     expect((await scenario.agree()).toSorted()).toEqual(['Bread', 'Cake'])
 
@@ -52,14 +52,14 @@ test('a guest reads and edits the list, shows a notice, never votes, and replace
 test('creating a list over plain http fails with an explanation', () =>
   environment.play(async (scenario) => {
     const guest = await scenario.open('B', 'guest', fromElsewhere(scenario.url))
-    await guest.found('Potluck')
+    await guest.createList('Potluck')
     await guest.page.getByRole('alert').filter({ hasText: 'A list cannot begin here: the address is not https' }).waitFor()
     expect(await guest.status()).toBeNull()
   }))
 
 test("G3, G4: after the only browser that stored the list is lost, a newcomer forces a new cluster from a guest's copy", () =>
   environment.play(async (scenario) => {
-    const ana = await scenario.found('lost', 'Ana', 'Potluck')
+    const ana = await scenario.createList('lost', 'Ana', 'Potluck')
     const { link } = ana
     const guest = await scenario.open('B', 'guest', fromElsewhere(link))
     for (const text of ['Bread', 'Cake', 'Salad']) await ana.add(text)
@@ -74,7 +74,7 @@ test("G3, G4: after the only browser that stored the list is lost, a newcomer fo
     await guest.add('Plates')
     const chi = await scenario.open('C', 'Chi', link)
     await scenario.until('the newcomer sees the list', async () => (await chi.shown()).length === all.length)
-    await goOn(chi)
+    await forceNewCluster(chi)
     await scenario.until('both may edit', async () => (await scenario.statuses([guest, chi])).every(({ leader }) => leader !== null))
     await chi.add('Cups')
     await guest.add('Forks')
@@ -92,8 +92,8 @@ test("G3, G4: after the only browser that stored the list is lost, a newcomer fo
 
 test("C13: an older page that cannot read a guest's list is asked to reload, and can then force a new cluster from it", () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium's local network access check complains about pages that a route served.
-    const ana = await scenario.found('A', 'Ana', 'Garden work')
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/) // Chromium's local network access check complains about pages that a route served.
+    const ana = await scenario.createList('A', 'Ana', 'Garden work')
     const { link } = ana
     const guest = await scenario.open('B', 'guest', fromElsewhere(link))
     await ana.add('Rake')
@@ -108,10 +108,10 @@ test("C13: an older page that cannot read a guest's list is asked to reload, and
     const { context } = await environment.machine('older')
     await releasedPage(context, 'd7a43f6')
     const older = await scenario.open('older', 'Older', link)
-    await older.slip('Reload to join them').waitFor()
+    await older.notice('Reload to join them').waitFor()
     await context.unrouteAll()
-    await older.slip('Reload to join them').getByRole('button', { name: 'Reload' }).click()
-    await goOn(older)
+    await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()
+    await forceNewCluster(older)
     await older.add('Hoe')
     await scenario.until('both edit', async () => (await older.items()).length === 2 && (await guest.items()).length === 2)
     expect(await scenario.agree()).toEqual(['Rake', 'Hoe'])

@@ -55,14 +55,16 @@ async function navigateAwayAndBack(scenario: Scenario, tab: Tab, tabs: readonly 
   await others[0]!.addAll(texts.slice(-1))
   await tab.page.goBack({ waitUntil: 'commit' })
   // A page restored from the cache shows its old state until it handles an event, so wait for a new time origin.
-  await scenario.until('the page has reloaded', () => tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt))
+  await scenario.until('the page has reloaded', () =>
+    tab.page.evaluate((old) => 'flotilla' in window && performance.timeOrigin !== old, openedAt),
+  )
   await scenario.until('the tab has its old node id', async () => (await tab.status())?.id === id)
   const { isCached, types } = await tab.page.evaluate(() => ({
     isCached: sessionStorage.getItem('persisted') === 'true',
     types: performance.getEntriesByType('navigation').map((entry) => (entry as PerformanceNavigationTiming).type),
   }))
   expect(types).toEqual([isCached ? 'reload' : 'back_forward'])
-  await scenario.seated(tabs)
+  await scenario.untilJoined(tabs)
   const hosted = (await scenario.statuses(tabs)).flatMap((status) => status.hosted)
   expect(new Set(hosted).size).toBe(hosted.length)
   await scenario.until('all have all items', async () =>
@@ -74,7 +76,7 @@ async function navigateAwayAndBack(scenario: Scenario, tab: Tab, tabs: readonly 
 describe('the back-forward cache', () => {
   test('a page restored from the back-forward cache reloads as the same node, and no node runs twice', { timeout: 300_000 }, () =>
     environment.play(async (scenario) => {
-      scenario.expectTrouble(/404/) // The browser requests a favicon for /healthz, which gives a 404.
+      scenario.allowErrors(/404/) // The browser requests a favicon for /healthz, which gives a 404.
       const tabs = await scenario.cluster(['P', 'P', 'P'], 'There and back')
       await tabs[0]!.addAll(['Before'])
       await scenario.until('all have the item', async () =>

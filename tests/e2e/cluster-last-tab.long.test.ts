@@ -1,6 +1,6 @@
 /** Tabs close or crash until one or none is left. The remaining tabs detect the loss and keep working. */
 import { afterAll, describe, expect, test } from 'vitest'
-import { expectNothingLost, goOn, pouring } from '../support/edit-load.ts'
+import { expectNothingLost, untilLoadProgresses, startEditLoad } from '../support/edit-load.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -41,11 +41,11 @@ describe('the last tab', () => {
   test('when all other tabs close at once, the remaining tab agrees edits alone and loses nothing', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A', 'A'], 'Last one')
-      await pouring(scenario, tabs)
+      await startEditLoad(scenario, tabs)
       const stays = tabs.find((tab) => tab !== tabs[0])!
       await Promise.all(tabs.filter((tab) => tab !== stays).map((tab) => tab.close()))
-      await goOn(scenario, [stays])
-      await stays.stopPouring()
+      await untilLoadProgresses(scenario, [stays])
+      await stays.stopLoad()
       await stays.add('by hand')
       await scenario.until('the edit is agreed', async () => (await stays.items()).some(({ text }) => text === 'by hand'))
       expectNothingLost(await scenario.agree([stays]), tabs)
@@ -59,7 +59,7 @@ describe('the last tab', () => {
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A'], 'All closed')
       const { link } = tabs[0]!
-      await pouring(scenario, tabs)
+      await startEditLoad(scenario, tabs)
       for (const i of order) await tabs[i]!.close()
       const again = await scenario.open('A', 'again', link)
       await again.add('by hand')

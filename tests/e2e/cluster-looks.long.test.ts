@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
-import { drawn, pictureOf } from '../visualizer/fixture.ts'
+import { drawn, frameOf } from '../visualizer/fixture.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -63,7 +63,7 @@ test('the cluster panel has no broken words or overlaps on a phone at twice the 
 
 test('the Now button keeps the focus when it becomes disabled', () =>
   environment.play(async (scenario) => {
-    const tab = await scenario.found('S', 'S1', 'Trip')
+    const tab = await scenario.createList('S', 'S1', 'Trip')
     const { page } = tab
     await tab.cluster.click()
     await page.getByRole('button', { name: 'Last election' }).click()
@@ -80,7 +80,7 @@ test("each partition's label is on the side of its nodes in both text directions
     await page.setViewportSize({ width: 1280, height: 800 })
     await page.getByRole('button', { name: 'Next' }).waitFor()
     const ids = ['ana', 'ben', 'chi', 'dov', 'eve']
-    const from = pictureOf({ nodes: ids.map((id) => drawn(id)), faults: [{ do: 'cut', some: ids.slice(0, 3), others: ids.slice(3) }] })
+    const from = frameOf({ nodes: ids.map((id) => drawn(id)), faults: [{ do: 'cut', some: ids.slice(0, 3), others: ids.slice(3) }] })
     const recording = writeRecording({ version: 1, crew: ids.map((id) => ({ node: id, person: id, name: id })), from, events: [] })
     await page.locator('input[type=file]').setInputFiles({ name: 'cut.json', mimeType: 'application/json', buffer: Buffer.from(recording) })
     await page.getByRole('heading', { name: 'cut.json' }).waitFor()

@@ -26,7 +26,7 @@ test('a duplicated tab becomes a separate node, and both tabs can edit', () =>
     // A duplicated tab begins with the session storage of the original.
     const twin = scenario.adopt(page, 'twin')
     const tabs = scenario.tabs as readonly Tab[]
-    await scenario.seated(tabs)
+    await scenario.untilJoined(tabs)
     const [before, after] = [(await first!.status())!, (await twin.status())!]
     expect(original).toContain(before.id)
     expect(after.id).not.toBe(before.id)
@@ -38,7 +38,7 @@ test('a duplicated tab becomes a separate node, and both tabs can edit', () =>
 
 test('"Open another tab" on the share sheet joins the cluster, and "Copy link" copies the share link', () =>
   environment.play(async (scenario) => {
-    const first = await scenario.found('A', 'A1', 'Book club')
+    const first = await scenario.createList('A', 'A1', 'Book club')
     await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scenario.url).origin })
     await first.page.getByRole('button', { name: 'Share' }).click()
     const sheet = first.page.getByRole('dialog', { name: 'Share "Book club"' })
@@ -48,7 +48,7 @@ test('"Open another tab" on the share sheet joins the cluster, and "Copy link" c
     const opened = first.context.waitForEvent('page')
     await sheet.getByRole('link', { name: 'Open another tab' }).click()
     const second = scenario.adopt(await opened, 'A2')
-    await scenario.seated([first, second])
+    await scenario.untilJoined([first, second])
     await second.add('Middlemarch')
     expect(await scenario.agree()).toEqual(['Middlemarch'])
   }))
@@ -78,7 +78,7 @@ test('the fourth and fifth tab join as learners and become voters, while the six
       await scenario.until(`${name} learned before`, async () => learners.has(id))
       tabs.push(tab)
     }
-    await scenario.seated(tabs)
+    await scenario.untilJoined(tabs)
     const sixth = await scenario.open('A', 'A6', tabs[0]!.link)
     await scenario.until('the sixth is a learner', async () => {
       const status = await sixth.status()

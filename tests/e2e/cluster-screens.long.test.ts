@@ -39,13 +39,13 @@ describe('screenshots', () => {
       const tab = await scenario.open('S', 'S1')
       await tab.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       await shootAll(tab, 'front-empty')
-      await tab.found('Island weekend')
+      await tab.createList('Island weekend')
       await tab.page.getByText('Yours alone for now.').waitFor()
       await scenario.until('the tab is leader', async () => (await tab.status())?.role === 'leader')
       await shootAll(tab, 'empty')
 
       const others = [await scenario.open('S', 'S2', tab.link), await scenario.open('T', 'T3', tab.link)]
-      await scenario.seated([tab, ...others])
+      await scenario.untilJoined([tab, ...others])
       for (const text of ITEMS) await tab.add(text)
       await tab.check('Coffee')
       await scenario.until('the tick is agreed', async () => (await others[1]!.items()).filter(({ done }) => done).length === 1)

@@ -1,11 +1,11 @@
 /** Trace validation: records every node transition in real tabs during edits, and checks the trace against the specification. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { SeenTransition } from '../../client/tab/browser.ts'
+import type { TimedTransition } from '../../client/tab/browser.ts'
 import type { Flotilla } from '../../client/tab/console.ts'
 import { Check } from '../spec/check.ts'
 import { merge } from '../spec/merge.ts'
-import type { Seen } from '../spec/merge.ts'
+import type { TimedObservation } from '../spec/merge.ts'
 import { observe } from '../spec/observe.ts'
 import { print } from '../spec/print.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -13,7 +13,7 @@ import type { Tab } from '../support/tab.ts'
 
 declare global {
   interface Window {
-    recorded?: SeenTransition[]
+    recorded?: TimedTransition[]
   }
 }
 
@@ -25,7 +25,7 @@ const STORAGE_PREFIX = 'recorded:'
 /** Records transitions from the start of every page, in `window.recorded`. A closing page saves its transitions to localStorage. */
 function recordAll(context: BrowserContext): Promise<unknown> {
   return context.addInitScript((left) => {
-    const recorded: SeenTransition[] = []
+    const recorded: TimedTransition[] = []
     window.recorded = recorded
     const key = left + String(Math.random())
     const listen = (flotilla: Flotilla): void => {
@@ -45,12 +45,12 @@ function recordAll(context: BrowserContext): Promise<unknown> {
 }
 
 /** Removes and returns the transitions that a page has recorded so far. */
-async function drainRecorded(page: Page): Promise<readonly Seen[]> {
+async function drainRecorded(page: Page): Promise<readonly TimedObservation[]> {
   return parseTransitions(await page.evaluate(() => JSON.stringify(window.recorded!.splice(0))))
 }
 
 /** Reads the transitions that this browser's only closed page saved to localStorage. */
-async function readFromClosedPage(page: Page): Promise<readonly Seen[]> {
+async function readFromClosedPage(page: Page): Promise<readonly TimedObservation[]> {
   const texts = await page.evaluate(
     (left) => Object.entries(localStorage).flatMap(([key, text]) => (key.startsWith(left) ? [String(text)] : [])),
     STORAGE_PREFIX,
@@ -59,8 +59,8 @@ async function readFromClosedPage(page: Page): Promise<readonly Seen[]> {
   return parseTransitions(texts[0]!)
 }
 
-function parseTransitions(text: string): readonly Seen[] {
-  return (JSON.parse(text) as readonly SeenTransition[]).map((transition) => ({ at: transition.at, observation: observe(transition) }))
+function parseTransitions(text: string): readonly TimedObservation[] {
+  return (JSON.parse(text) as readonly TimedTransition[]).map((transition) => ({ at: transition.at, observation: observe(transition) }))
 }
 
 describe('three tabs of one machine and one of another', () => {
@@ -72,7 +72,7 @@ describe('three tabs of one machine and one of another', () => {
       await scenario.agree()
       const leader = await scenario.leader(tabs)
       const others = tabs.filter((tab) => tab !== leader)
-      const streams = new Map<Tab, readonly Seen[]>([[leader, await drainRecorded(leader.page)]])
+      const streams = new Map<Tab, readonly TimedObservation[]>([[leader, await drainRecorded(leader.page)]])
       // A second page of the leader's browser reads the transitions that the leader saves when it closes.
       const reader = await leader.context.newPage()
       await leader.close()

@@ -11,7 +11,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     const { keyboard } = tab.page
     const texts = async () => (await tab.items()).map(({ text }) => text)
     const box = tab.page.getByRole('textbox', { name: 'Add an item', exact: true })
-    await tab.found('Island weekend')
+    await tab.createList('Island weekend')
     await tab.add('Tent')
     await tab.add('Stove')
     await tab.row('Tent').getByText('Tent').click()
@@ -38,7 +38,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
 test('text that was being typed when a tab closed is restored in the next tab only, and applied once', () =>
   environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A1')
-    await tab.found('Island weekend')
+    await tab.createList('Island weekend')
     await tab.add('Tent')
     await tab.add('Stove')
     await scenario.until('both are agreed', async () => (await tab.status())?.pending === 0)

@@ -4,10 +4,10 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { readRecording } from '../../client/visualizer/playback/recording-file.ts'
-import { pictureAfter } from '../../client/visualizer/playback/apply-event.ts'
+import { frameAfter } from '../../client/visualizer/playback/apply-event.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import { leftToTranslators } from '../ui/translator.ts'
+import { translatableUserText } from '../ui/translator.ts'
 
 const SCREENS = join(import.meta.dirname, '../../artefacts/screens')
 const environment = new TestEnvironment()
@@ -112,7 +112,7 @@ test("after the leader's tab closes, the cluster panel narrates the candidacy, t
     const shown = await recordPanelStates(watching!)
     const before = (await old.status())!.term
     await old.close()
-    await scenario.seated(others)
+    await scenario.untilJoined(others)
     const term = (await watching!.status())!.term
     expect(term).toBeGreaterThan(before)
     await later!.cluster.click()
@@ -136,15 +136,15 @@ test("after the leader's tab closes, the cluster panel narrates the candidacy, t
       })
     }
     const name = await panelOf(later!).getByRole('table').locator('bdi').first().innerText()
-    expect(await leftToTranslators(later!.page, [name])).toEqual([])
+    expect(await translatableUserText(later!.page, [name])).toEqual([])
     await panelOf(later!).getByText('Picture', { exact: true }).click()
-    expect(await leftToTranslators(later!.page, [name])).toEqual([])
+    expect(await translatableUserText(later!.page, [name])).toEqual([])
     await shoot(later!, 'watched-later')
   }))
 
 test("on a practice list the lab tools partition and pause real tabs, and a paused tab's user can end the pause", () =>
   environment.play(async (scenario) => {
-    const first = await scenario.found('A', 'A1', 'Island weekend')
+    const first = await scenario.createList('A', 'A1', 'Island weekend')
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
     expect(first.page.url()).toMatch(/\/lab$/)
@@ -153,7 +153,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     await first.page.getByRole('button', { name: 'Begin a practice list' }).click()
     await first.page.waitForURL(/#practice[\w-]{14}$/)
     const tabs = [first, await scenario.open('A', 'A2', first.link), await scenario.open('A', 'A3', first.link)]
-    await scenario.seated(tabs)
+    await scenario.untilJoined(tabs)
 
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
@@ -177,7 +177,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     const { id } = (await tabs[1]!.status())!
     await boat(id).click()
     await first.page.getByRole('button', { name: 'Pause', exact: true }).click()
-    const notice = tabs[1]!.slip(/holds this tab back for practice/)
+    const notice = tabs[1]!.notice(/holds this tab back for practice/)
     await notice.waitFor()
     await shoot(first, 'practice-list')
     await notice.getByRole('button', { name: 'End it' }).click()
@@ -209,7 +209,7 @@ test("a saved recording has the same sequence of states as each tab's own transi
       const states = new Map<string, string[]>()
       let picture = opened.recording.from
       for (const event of opened.recording.events) {
-        picture = pictureAfter(picture, event)
+        picture = frameAfter(picture, event)
         for (const { id, role, term, commitIndex } of picture.nodes)
           states.set(id, [...(states.get(id) ?? []), `${role} of ${term}, ${commitIndex} committed`])
       }

@@ -26,7 +26,7 @@ describe('texts about other members', () => {
   test('activity messages, the cluster panel and the front page name the other member, also after that member crashes', () =>
     environment.play(async (scenario) => {
       const [ana, ben] = await scenario.cluster(['A', 'B'], 'Garden work')
-      const notice = ben!.slip(/You are on the list.*To the others you are \w+\./s)
+      const notice = ben!.notice(/You are on the list.*To the others you are \w+\./s)
       await notice.waitFor()
       await setName(ben!, 'Ben')
       await notice.waitFor({ state: 'detached' })
@@ -62,7 +62,7 @@ describe('texts about other members', () => {
 
   test('the front page and the Forget dialog say when only this browser has a list', () =>
     environment.play(async (scenario) => {
-      const tab = await scenario.found('A', 'A1', 'Own things')
+      const tab = await scenario.createList('A', 'A1', 'Own things')
       await tab.add('Socks')
       await tab.page.getByRole('link', { name: 'All lists' }).click()
       await tab.page.getByRole('link', { name: /Own things 1 item, .*only this browser/ }).waitFor()

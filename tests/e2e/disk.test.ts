@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BarePage } from '../support/bare-page.ts'
 import { startChromium, type Machine } from '../support/browser.ts'
-import { acrossKill, broken, openContractPage, originOf, reloadContractPage, serveContractPage } from '../support/contract-page.ts'
+import { acrossKill, failedScenarios, openContractPage, originOf, reloadContractPage, serveContractPage } from '../support/contract-page.ts'
 
 let bare: BarePage
 let chromium: Machine
@@ -33,7 +33,7 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     expect(await page.evaluate(() => window.contract.hasBuckets)).toBe(true)
     const results = await page.evaluate((place) => window.contract.playDisk(place), place)
     expect(results.map(({ title }) => title).join()).toContain('a full browser says full')
-    expect(broken(results)).toEqual([])
+    expect(failedScenarios(results)).toEqual([])
     await page.close()
   })
 
@@ -112,9 +112,9 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
 describe('Chromium', () => {
   test('Registry, Outbox and the Worker-based Clock pass their contract tests in Chromium', async () => {
     const page = await openTab('origin')
-    expect(broken(await page.evaluate(() => window.contract.playRegistry()))).toEqual([])
-    expect(broken(await page.evaluate(() => window.contract.playOutbox()))).toEqual([])
-    expect(broken(await page.evaluate(() => window.contract.playClock()))).toEqual([])
+    expect(failedScenarios(await page.evaluate(() => window.contract.playRegistry()))).toEqual([])
+    expect(failedScenarios(await page.evaluate(() => window.contract.playOutbox()))).toEqual([])
+    expect(failedScenarios(await page.evaluate(() => window.contract.playClock()))).toEqual([])
     await page.close()
   })
 

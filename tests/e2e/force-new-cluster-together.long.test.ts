@@ -1,6 +1,6 @@
 /** Forcing a new cluster when two tabs are open but have no majority. Either tab may do it, or both. */
 import { afterAll, expect, test } from 'vitest'
-import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
+import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -26,7 +26,7 @@ test('G4: a newcomer without a stored copy can force a new cluster while another
     const holder = await scenario.open('E', 'E3', link)
     const chi = await scenario.open('C', 'C5', link)
     await chi.page.getByText('Rake').first().waitFor()
-    await goOn(chi)
+    await forceNewCluster(chi)
     await scenario.until('the newcomer may edit', async () => (await chi.shown()).length === 2 && (await chi.status())?.leader !== null)
     await chi.add('Seeds')
     for (const tab of [holder, chi]) await untilAgreed(scenario, tab, 'Rake', 'Seeds')
@@ -43,7 +43,7 @@ test('G6: two partitioned tabs each force a new cluster, and their edits merge w
     await scenario.until('neither tab has a majority', async () =>
       (await Promise.all([ana, ben].map((one) => one.status()))).every((one) => !one!.majority),
     )
-    for (const one of [ana, ben]) await goOn(one)
+    for (const one of [ana, ben]) await forceNewCluster(one)
     await ana.add('Stove')
     await ben.add('Rope')
     await untilAgreed(scenario, ana, 'Stove')

@@ -1,6 +1,6 @@
 /** A browser that the majority needs is lost. A user forces a new cluster, and the list continues under the same share link. */
 import { afterAll, expect, test } from 'vitest'
-import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
+import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -27,7 +27,7 @@ test('G2 to G9: forcing a new cluster restores editing; when the lost browser re
     const again = await scenario.open('B', 'B3', link)
     await again.add('Rope')
     await again.edit('Tent', 'Small tent')
-    await goOn(again)
+    await forceNewCluster(again)
     await untilAgreed(scenario, again, 'Rope', 'Small tent')
     const chi = await scenario.open('C', 'C4', link)
     await scenario.until('the newcomer sees the list', async () => (await chi.shown()).length === 3)

@@ -28,7 +28,7 @@ async function download({ page }: Tab, button: Locator): Promise<readonly [name:
 
 test('K9: the front page exports a list that is closed or open in another tab, without disturbing that tab', () =>
   environment.play(async (scenario) => {
-    const list = await scenario.found('A', 'A1', 'Picnic')
+    const list = await scenario.createList('A', 'A1', 'Picnic')
     await list.add('Bread')
     await list.check('Bread')
     await scenario.agree()
@@ -54,7 +54,7 @@ test('K9: the front page exports a list that is closed or open in another tab, w
 
 test('Rename on the front page opens the list with its name field focused, and the new name is agreed', () =>
   environment.play(async (scenario) => {
-    const tab = await scenario.found('B', 'B1', 'Picnic')
+    const tab = await scenario.createList('B', 'B1', 'Picnic')
     await tab.page.getByRole('link', { name: 'All lists' }).click()
     await choose(tab, 'Picnic', 'Rename…')
     const field = tab.page.getByRole('textbox', { name: 'Name of the list' })
@@ -72,13 +72,13 @@ test('Rename on the front page opens the list with its name field focused, and t
 
 test('all lists are exported to one file, and importing that file creates them as new lists', () =>
   environment.play(async (scenario) => {
-    const tab = await scenario.found('C', 'C1', 'Picnic')
+    const tab = await scenario.createList('C', 'C1', 'Picnic')
     await tab.add('Bread')
     await tab.check('Bread')
     await tab.add('Butter')
     await scenario.agree()
     await tab.page.getByRole('link', { name: 'All lists' }).click()
-    await tab.found('Picnic')
+    await tab.createList('Picnic')
     await tab.page.getByRole('heading', { name: 'Picnic' }).waitFor()
     await tab.page.getByRole('link', { name: 'All lists' }).click()
     await tab.page.getByRole('button', { name: 'Save a copy of everything' }).click()

@@ -1,6 +1,6 @@
 /** Share links and files that are typed, pasted or dropped on the front page. */
 import { afterAll, expect, test } from 'vitest'
-import { handOver } from '../support/hand-over.ts'
+import { dropOrPaste } from '../support/hand-over.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -8,18 +8,18 @@ afterAll(() => environment.close())
 
 test('on the front page, a share link typed as a list name or pasted opens its list, and a dropped file opens the import preview', () =>
   environment.play(async (scenario) => {
-    const list = await scenario.found('E', 'E1', 'Picnic')
+    const list = await scenario.createList('E', 'E1', 'Picnic')
     await list.add('Bread')
     await scenario.agree()
     const typed = await scenario.open('E', 'E2')
-    await typed.found(`Our list: ${list.link}`)
+    await typed.createList(`Our list: ${list.link}`)
     await typed.page.getByRole('checkbox', { name: 'Bread' }).waitFor()
     const front = await scenario.open('E', 'E3')
     await front.page.getByRole('link', { name: /Picnic/ }).waitFor()
-    await handOver(front.page, 'drop', 'Fair\n\n[ ] Jam\n', 'fair.txt')
+    await dropOrPaste(front.page, 'drop', 'Fair\n\n[ ] Jam\n', 'fair.txt')
     const sheet = front.page.getByRole('dialog', { name: 'Import' })
     expect(await sheet.getByRole('list', { name: 'Preview' }).innerText()).toMatch(/^Fair\s+1 item$/)
     await sheet.getByRole('button', { name: 'Cancel' }).click()
-    await handOver(front.page, 'paste', list.link)
+    await dropOrPaste(front.page, 'paste', list.link)
     await front.page.getByRole('checkbox', { name: 'Bread' }).waitFor()
   }))

@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { startServer } from '../../server/server.ts'
 import { startChromium } from '../support/browser.ts'
-import { goOn } from '../support/force-new-cluster.ts'
+import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { builtPage, type Site } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Scenario } from '../support/environment.ts'
@@ -30,22 +30,22 @@ afterAll(() => environment.close())
 
 async function allowHttpsOrigin(scenario: Scenario): Promise<void> {
   const port = /<meta name="secure" content="(\d+)"/.exec(await (await fetch(scenario.url)).text())![1]
-  scenario.alsoAt(`https://${ELSEWHERE}:${port}`)
+  scenario.allowHost(`https://${ELSEWHERE}:${port}`)
 }
 
 test('a page under a subpath requests nothing outside it, and a guest that switches to https becomes a voter', () =>
   environment.play(async (scenario) => {
-    const first = await scenario.found('A', 'A1', 'Ways in')
+    const first = await scenario.createList('A', 'A1', 'Ways in')
     const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
     await scenario.until('the guest has joined', async () => {
       const { id, members } = (await first.status())!
       return members.some(({ node }) => node !== id)
     })
     await allowHttpsOrigin(scenario)
-    const slip = guest.slip('This page forgets the list when you close it')
+    const slip = guest.notice('This page forgets the list when you close it')
     await slip.getByRole('button', { name: 'Open by https' }).click()
     await slip.waitFor({ state: 'detached' })
-    await scenario.seated([first, guest])
+    await scenario.untilJoined([first, guest])
     await guest.add('By https')
     expect(await scenario.agree()).toEqual(['By https'])
     const paths = first.requests.filter((url) => !/^(?:data|blob):/.test(url)).map((url) => new URL(url).pathname)
@@ -54,16 +54,16 @@ test('a page under a subpath requests nothing outside it, and a guest that switc
 
 test('G4: a guest with the only copy of a list opens an https tab, which forces a new cluster and stores the list', () =>
   environment.play(async (scenario) => {
-    const first = await scenario.found('A', 'A1', 'Last copy')
+    const first = await scenario.createList('A', 'A1', 'Last copy')
     const guest = await scenario.open('B', 'B2', first.link.replace('localhost', ELSEWHERE))
     await first.add('Tent')
     await scenario.agree()
     await first.close()
     await allowHttpsOrigin(scenario)
     const opened = guest.context.waitForEvent('page')
-    await guest.slip('Waiting for').getByRole('button', { name: 'Open by https' }).click()
+    await guest.notice('Waiting for').getByRole('button', { name: 'Open by https' }).click()
     const beside = scenario.adopt(await opened, 'by https')
-    await goOn(beside)
+    await forceNewCluster(beside)
     await scenario.until('both may edit', async () => (await scenario.statuses([guest, beside])).every(({ leader }) => leader !== null))
     await guest.add('Stove')
     await beside.add('Rope')

@@ -7,26 +7,26 @@ import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
 import { afterAll, test } from 'vitest'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { keepIt, untilServerLeads } from '../support/keep-it.ts'
-import { AWAY } from '../support/offline-environment.ts'
-import { serveSiteApart, type SiteApart } from '../support/site.ts'
+import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
+import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
+import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'keeper-'))
 const [folder, backup] = [join(parent, 'lists'), join(parent, 'backup')]
-let site: SiteApart
-const environment = new TestEnvironment(async () => (site = await serveSiteApart({ KEEP: folder })))
+let site: SiteProcess
+const environment = new TestEnvironment(async () => (site = await serveSiteProcess({ KEEP: folder })))
 afterAll(async () => {
   await environment.close()
   rmSync(parent, { recursive: true })
 })
 
 async function keptList(scenario: Scenario, name: string): Promise<Tab> {
-  scenario.expectTrouble(AWAY)
-  const tab = await scenario.found('ann', 'Ann', name)
+  scenario.allowErrors(SERVER_DOWN_ERRORS)
+  const tab = await scenario.createList('ann', 'Ann', name)
   await tab.add('Tent')
-  await keepIt(tab)
+  await enableKeeper(tab)
   return tab
 }
 

@@ -1,7 +1,7 @@
 /** The keeper reconciles two clusters while the author of the losing edits is away. */
 import { afterAll, test } from 'vitest'
-import { goOn, untilAgreed } from '../support/force-new-cluster.ts'
-import { keepIt, untilServerLeads } from '../support/keep-it.ts'
+import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
+import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveKeeper } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -26,12 +26,12 @@ test('G13: a conflict that the keeper found is shown to other users until its au
     await environment.restart('A')
     const ann = await scenario.open('A', 'A2', link)
     await ann.edit('Meet at 8', 'Meet at 9')
-    await goOn(ann)
+    await forceNewCluster(ann)
     await untilAgreed(scenario, ann, 'Meet at 9')
     await ann.close()
 
     const keeping = await scenario.open('B', 'B2', link)
-    await keepIt(keeping)
+    await enableKeeper(keeping)
     await untilServerLeads(scenario, keeping)
     await keeping.close()
 

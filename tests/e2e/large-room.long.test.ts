@@ -32,11 +32,11 @@ const linksOf = ({ page }: Tab): Promise<number> =>
 test('N15: twelve tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
   environment.play(async (scenario) => {
     for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(trackConnections)
-    const tabs = [await scenario.found('A', 'A0', 'Class')]
+    const tabs = [await scenario.createList('A', 'A0', 'Class')]
     await tabs[0]!.add('Welcome')
     for (let k = 1; k < TABS; k++)
       tabs.push(await scenario.open(MACHINES[k % MACHINES.length]!, `${MACHINES[k % MACHINES.length]}${k}`, tabs[0]!.link))
-    await scenario.seated(tabs)
+    await scenario.untilJoined(tabs)
     await scenario.until('every tab is connected to every other', async () =>
       (await scenario.statuses(tabs)).every(({ peers }) => peers.length === TABS - 1),
     )
@@ -48,7 +48,7 @@ test('N15: twelve tabs agree edits over a sparse topology, also after one leaves
 
     await last.close()
     const next = await scenario.open('D', 'next', tabs[0]!.link)
-    await scenario.seated([...tabs.slice(0, -1), next])
+    await scenario.untilJoined([...tabs.slice(0, -1), next])
     await next.add('by the next')
     expect(await scenario.agree()).toHaveLength(3)
   }),

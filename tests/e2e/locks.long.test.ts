@@ -1,7 +1,7 @@
 /** Locks between real tabs that are closed, crashed and reloaded. Runs the same scenarios that tests/contract runs in memory. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { locksScenes, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
+import { locksScenarios, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
 import { unused } from '../contract/environments.ts'
 import type { BarePage } from '../support/bare-page.ts'
 import { findFirefox, startChromium, startFirefox, type Machine } from '../support/browser.ts'
@@ -65,7 +65,7 @@ describe('Chromium: Locks between tabs', () => {
     return { environment, closeAll: async () => void (await Promise.all([...pages.values()].map((page) => page.close()))) }
   }
 
-  test.each(locksScenes)('$title', async ({ play }) => {
+  test.each(locksScenarios)('$title', async ({ play }) => {
     const { environment, closeAll } = tabs()
     try {
       await play(environment)
@@ -80,7 +80,7 @@ describe.skipIf(findFirefox() === null)('Firefox: Locks between tabs', () => {
     const firefox = await startFirefox()
     try {
       const failures: string[] = []
-      for (const { title, play } of locksScenes) {
+      for (const { title, play } of locksScenarios) {
         const pages = new Map<LocksDocument, Awaited<ReturnType<typeof firefox.newPage>>>()
         const open = async (): Promise<LocksDocument> => {
           const page = await firefox.newPage()

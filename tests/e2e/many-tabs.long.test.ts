@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { writeRecording } from '../../client/visualizer/playback/recording-file.ts'
-import { drawn, pictureOf } from '../visualizer/fixture.ts'
+import { drawn, frameOf } from '../visualizer/fixture.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -21,7 +21,7 @@ function recordingOf(count: number, cutOff: number): Buffer {
   const crew = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
   const nodes = ids.map((id) => drawn(id, { role: id === 'n3' ? 'leader' : 'follower', leader: 'n3', voters: ids.slice(0, 5) }))
   const faults = cutOff === 0 ? [] : [{ do: 'cut', some: ids.slice(0, -cutOff), others: ids.slice(-cutOff) } as const]
-  return Buffer.from(writeRecording({ version: 1, crew, from: pictureOf({ nodes, faults }), events: [] }))
+  return Buffer.from(writeRecording({ version: 1, crew, from: frameOf({ nodes, faults }), events: [] }))
 }
 
 /** Counts the nodes and the overlapping or overflowing parts, and checks that the leader's name is visible. */

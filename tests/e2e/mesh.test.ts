@@ -1,9 +1,9 @@
 /** The mesh between real pages: the Transport contract, and cases that need real peer links and a real signaling server. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { startServer } from '../../server/server.ts'
-import { transportScenes } from '../contract/transport.ts'
+import { transportScenarios } from '../contract/transport.ts'
 import { joined } from '../server/fixture.ts'
-import { bytesOf, hears, isSignaling, isUp, openMeshSite, PageEnvironment, until, type MeshSite } from '../support/mesh-pages.ts'
+import { bytesOf, isMessage, isSignaling, isUp, openMeshSite, PageEnvironment, until, type MeshSite } from '../support/mesh-pages.ts'
 import type { Probe } from '../support/mesh-page/page.ts'
 
 declare const probe: Probe
@@ -16,7 +16,7 @@ let environment: PageEnvironment
 afterEach(() => environment.close())
 
 describe('Transport over simple-peer between pages of Chromium', () => {
-  for (const { title, play } of transportScenes) {
+  for (const { title, play } of transportScenarios) {
     test(title, async () => {
       environment = new PageEnvironment(site)
       await play(environment)
@@ -29,16 +29,16 @@ describe('peer links and the signaling server', () => {
   test('peer links survive a signaling server restart, and a third tab connects through the new server', async () => {
     environment = new PageEnvironment(site)
     const firstServer = await startServer({ port: 0, dist: site.dist })
-    const [a, b] = [await environment.greeting(firstServer.port), await environment.greeting(firstServer.port)]
+    const [a, b] = [await environment.openWithHello(firstServer.port), await environment.openWithHello(firstServer.port)]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     await firstServer.close()
     await Promise.all([until(a, isSignaling('down')), until(b, isSignaling('down'))])
     await a.call('send', b.id, bytesOf('without it'))
-    await until(b, hears('without it'))
+    await until(b, isMessage('without it'))
 
     const restarted = await startServer({ port: firstServer.port, dist: site.dist })
     try {
-      const c = await environment.greeting(restarted.port)
+      const c = await environment.openWithHello(restarted.port)
       await Promise.all([until(c, isUp(a)), until(c, isUp(b)), until(a, isUp(c)), until(b, isUp(c))])
       // Each pair made exactly one connection attempt.
       const counts = await Promise.all([a.counts(), b.counts(), c.counts()])
@@ -54,7 +54,7 @@ describe('peer links and the signaling server', () => {
     const signaling = await startServer({ port: 0 })
     const page = await startServer({ port: 0, dist: site.dist, connectTo: [`http://localhost:${signaling.port}`] })
     try {
-      const [a, b] = [await environment.greeting(page.port), await environment.greeting(page.port)]
+      const [a, b] = [await environment.openWithHello(page.port), await environment.openWithHello(page.port)]
       await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
       expect([signaling.counts()['joined'], page.counts()['joined']]).toEqual([2, undefined])
       // A Content Security Policy violation would show up here.
@@ -67,7 +67,7 @@ describe('peer links and the signaling server', () => {
 
   test('malformed signals are counted as refused and do not disturb an established peer link', async () => {
     environment = new PageEnvironment(site)
-    const [a, b] = [await environment.greeting(), await environment.greeting()]
+    const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     // A third socket in the room can send anything to both.
     const hostile = await joined(site.server.port, '0hostile', environment.keys.room)
@@ -87,13 +87,13 @@ describe('peer links and the signaling server', () => {
       .toBe((before[0]['refused:signal'] ?? 0) + signals.length)
     hostile.socket.disconnect()
     await a.call('send', b.id, bytesOf('still here'))
-    await until(b, hears('still here'))
+    await until(b, isMessage('still here'))
     expect(environment.problems).toEqual([])
   })
 
   test('a lossy message is sent on a separate data channel that is unordered and never retransmits', async () => {
     environment = new PageEnvironment(site)
-    const [a, b] = [await environment.greeting(), await environment.greeting()]
+    const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     const sent = await a.page.evaluate(
       async ([tab, words]) => {
@@ -113,19 +113,19 @@ describe('peer links and the signaling server', () => {
       [b.id, bytesOf('a caret')] as const,
     )
     expect(sent.at(-1)).toBe('loose, ordered: false, sent again: 0')
-    await until(b, hears('a caret'))
+    await until(b, isMessage('a caret'))
   })
 
   test('a farewell sent during pagehide reaches the peer when the page closes', async () => {
     environment = new PageEnvironment(site)
-    const [a, b] = [await environment.greeting(), await environment.greeting()]
+    const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     await a.page.evaluate(([tab, words]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, words]]])), [
       b.id,
       bytesOf('I go'),
     ] as const)
     await environment.pages.get(a.id)!.close()
-    await until(b, hears('I go'))
+    await until(b, isMessage('I go'))
     await until(b, (event) => event.type === 'down' && event.tab === a.id)
   })
 })

@@ -1,6 +1,6 @@
 /** Tabs of released builds and of the current build either share a list, or the older page asks for a reload. */
 import { afterAll, expect, test } from 'vitest'
-import { goOn } from '../support/force-new-cluster.ts'
+import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { BUILDS } from '../support/released.ts'
@@ -13,51 +13,51 @@ afterAll(() => environment.close())
 
 test('N12: an older page that a newcomer cannot authenticate asks for a reload, and shares its list after the reload', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(UNKNOWN_PAGE)
+    scenario.allowErrors(UNKNOWN_PAGE)
     const { context } = await environment.machine('older')
     await releasedPage(context)
-    const older = await scenario.found('older', 'Older', 'From before')
+    const older = await scenario.createList('older', 'Older', 'From before')
     await older.add('Tent')
     const newcomer = await scenario.open('A', 'Newcomer', older.link)
     await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older page' }).waitFor()
-    await older.slip('This tab is too old for the others').waitFor()
+    await older.notice('This tab is too old for the others').waitFor()
     await context.unrouteAll()
-    await older.slip('Reload to join them').getByRole('button', { name: 'Reload' }).click()
-    await scenario.seated([older, newcomer])
+    await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()
+    await scenario.untilJoined([older, newcomer])
     await newcomer.add('Stove')
     expect(await scenario.agree()).toEqual(['Tent', 'Stove'])
   }))
 
 test('N12: members on a released build keep agreeing edits while they reload to the current build one by one', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(UNKNOWN_PAGE)
+    scenario.allowErrors(UNKNOWN_PAGE)
     const [first, second] = [(await environment.machine('first')).context, (await environment.machine('second')).context]
     for (const context of [first, second]) await releasedPage(context)
-    const a = await scenario.found('first', 'A', 'Both ages')
+    const a = await scenario.createList('first', 'A', 'Both ages')
     const b = await scenario.open('second', 'B', a.link)
-    await scenario.seated([a, b])
+    await scenario.untilJoined([a, b])
     await first.unrouteAll()
     await a.reload()
-    await scenario.seated([a, b])
+    await scenario.untilJoined([a, b])
     await a.add('by the newer')
     await scenario.agree()
     await b.add('by the older')
     expect(await scenario.agree()).toEqual(['by the newer', 'by the older'])
     await second.unrouteAll()
     await b.reload()
-    await scenario.seated([a, b])
+    await scenario.untilJoined([a, b])
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
 test('C12, N12: takes are unavailable while a member runs an older page, and appear when that page reloads', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(UNKNOWN_PAGE)
+    scenario.allowErrors(UNKNOWN_PAGE)
     const { context } = await environment.machine('before-takes')
     await releasedPage(context, 'd7a43f6')
-    const older = await scenario.found('before-takes', 'Older', 'Who brings what')
+    const older = await scenario.createList('before-takes', 'Older', 'Who brings what')
     await older.add('Tent')
     const newer = await scenario.open('newer', 'Newer', older.link)
-    await scenario.seated([older, newer])
+    await scenario.untilJoined([older, newer])
     await newer.edit('Tent', 'Big tent')
     await older.add('Stove')
     expect(await scenario.agree()).toEqual(['Big tent', 'Stove'])
@@ -76,15 +76,15 @@ test('C12, N12: takes are unavailable while a member runs an older page, and app
 
 test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(UNKNOWN_PAGE)
+    scenario.allowErrors(UNKNOWN_PAGE)
     await releasedPage((await environment.machine('before-conditions')).context, '17beb1e')
-    const older = await scenario.found('before-conditions', 'Older', 'Shopping')
+    const older = await scenario.createList('before-conditions', 'Older', 'Shopping')
     for (const text of ['Milk', 'Eggs', 'Coffee']) {
       await older.add(text)
       await older.check(text)
     }
     const newer = await scenario.open('newer', 'Newer', older.link)
-    await scenario.seated([older, newer])
+    await scenario.untilJoined([older, newer])
     await scenario.agree()
     await newer.cut([older])
     await newer.page.getByRole('button', { name: /^Delete 3 done/ }).click()
@@ -98,12 +98,12 @@ test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spa
 
 test.each(BUILDS)('G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged', (build) =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(UNKNOWN_PAGE)
+    scenario.allowErrors(UNKNOWN_PAGE)
     const [first, second] = [(await environment.machine('lost')).context, (await environment.machine('left')).context]
     for (const context of [first, second]) await releasedPage(context, build)
-    const lost = await scenario.found('lost', 'Lost', 'Left behind')
+    const lost = await scenario.createList('lost', 'Lost', 'Left behind')
     const left = await scenario.open('left', 'Left', lost.link)
-    await scenario.seated([lost, left])
+    await scenario.untilJoined([lost, left])
     await lost.add('Tent')
     await scenario.agree()
     await left.close()
@@ -114,7 +114,7 @@ test.each(BUILDS)('G5, G7: a lost browser on build %s returns after a new cluste
     await second.unrouteAll()
     const again = await scenario.open('left', 'Again', left.link)
     await again.add('Rope')
-    await goOn(again)
+    await forceNewCluster(again)
     await scenario.agree([again])
 
     const { context } = await environment.restart('lost')
@@ -122,7 +122,7 @@ test.each(BUILDS)('G5, G7: a lost browser on build %s returns after a new cluste
     const back = await scenario.open('lost', 'Back', left.link)
     // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
     if (build !== 'c2ae9ae' && build !== '17beb1e') {
-      const reload = back.slip('Reload to join them').getByRole('button', { name: 'Reload' })
+      const reload = back.notice('Reload to join them').getByRole('button', { name: 'Reload' })
       await scenario.until('the older page asks for a reload', () => reload.isVisible())
       await context.unrouteAll()
       await reload.click()

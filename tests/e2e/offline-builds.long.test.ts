@@ -3,23 +3,23 @@ import { cp, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/p
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
+import { SERVER_DOWN_ERRORS, offlineEnvironment, untilPageCached } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
 
-const { environment, serve } = offlineStage()
+const { environment, serve } = offlineEnvironment()
 afterAll(() => environment.close())
 
 test('a partly cached build is not announced, and the page opens offline from the complete build', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(AWAY)
-    const tab = await scenario.found('D', 'D1', 'Trip')
+    scenario.allowErrors(SERVER_DOWN_ERRORS)
+    const tab = await scenario.createList('D', 'D1', 'Trip')
     // Simulates a browser that closed while the service worker was caching a build.
     await tab.page.evaluate(() => caches.open(`flotilla build ${new URL('./', document.baseURI).href} ${Date.now() + 60_000} half`))
-    await stored(tab)
+    await untilPageCached(tab)
     const again = await scenario.open('D', 'D2', tab.link)
     await tab.add('Tent')
     await scenario.agree()
-    expect(await tab.slip('A newer Flotilla is ready').count()).toBe(0)
+    expect(await tab.notice('A newer Flotilla is ready').count()).toBe(0)
     await again.close()
     await serve(null)
     const later = await scenario.open('D', 'D3', tab.link)
@@ -51,18 +51,18 @@ async function newerBuild(): Promise<string> {
 
 test('when a newer build is deployed, the open page announces it, still loads its own chunks, and a reload opens the new build', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(AWAY)
-    const tab = await scenario.found('C', 'C1', 'Trip')
+    scenario.allowErrors(SERVER_DOWN_ERRORS)
+    const tab = await scenario.createList('C', 'C1', 'Trip')
     await tab.add('Tent')
     await scenario.agree()
-    await stored(tab)
+    await untilPageCached(tab)
     const scripts = () => tab.page.evaluate(() => [...document.scripts].map(({ src }) => src).filter((src) => src !== ''))
     const before = await scripts()
     await serve(null)
     const dist = await newerBuild()
     await serve(dist)
     await tab.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())!.update())
-    const slip = tab.slip('A newer Flotilla is ready')
+    const slip = tab.notice('A newer Flotilla is ready')
     await slip.waitFor()
     await tab.page.getByRole('button', { name: /^Cluster:/ }).click()
     await tab.page.getByRole('region', { name: 'Mesh' }).waitFor()

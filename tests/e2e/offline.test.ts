@@ -1,18 +1,18 @@
 /** The page opens and accepts edits while its server is down. */
 import { afterAll, expect, test } from 'vitest'
-import { AWAY, offlineStage, stored } from '../support/offline-environment.ts'
+import { SERVER_DOWN_ERRORS, offlineEnvironment, untilPageCached } from '../support/offline-environment.ts'
 import { builtPage } from '../support/site.ts'
 
-const { environment, serve } = offlineStage()
+const { environment, serve } = offlineEnvironment()
 afterAll(() => environment.close())
 
 test('with the server down, a list and the front page open in any language, and offline edits are later agreed exactly once', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(AWAY)
+    scenario.allowErrors(SERVER_DOWN_ERRORS)
     const [first, other] = await scenario.cluster(['A', 'B'], 'Trip')
     await first!.add('Tent')
     await scenario.agree()
-    await stored(first!)
+    await untilPageCached(first!)
     await first!.close()
     await serve(null)
     const again = await scenario.open('A', 'A3', first!.link)

@@ -24,21 +24,21 @@ test('the practice list guides the user to open five tabs and close the leader, 
   environment.play(async (scenario) => {
     const tabs = [await finishPractice(scenario)]
     for (const more of ['four more tabs', 'three more tabs', 'two more tabs', 'one more tab']) {
-      const notice = tabs.at(-1)!.slip(`Open this list in ${more}`)
+      const notice = tabs.at(-1)!.notice(`Open this list in ${more}`)
       const [page] = await Promise.all([
         tabs[0]!.context.waitForEvent('page'),
         notice.getByRole('button', { name: 'Open another tab' }).click(),
       ])
       tabs.push(scenario.adopt(page, `S${tabs.length + 1}`))
     }
-    await scenario.seated(tabs)
+    await scenario.untilJoined(tabs)
     for (const tab of tabs) {
-      await tab.slip('Now press the boats above').waitFor()
+      await tab.notice('Now press the boats above').waitFor()
       await tab.cluster.click()
-      await tab.slip('Close the tab that leads').waitFor()
+      await tab.notice('Close the tab that leads').waitFor()
     }
     const leader = await scenario.leader(tabs)
-    await leader.slip('It is this one').waitFor()
+    await leader.notice('It is this one').waitFor()
     await leader.close()
-    for (const tab of tabs.filter((one) => one !== leader)) await tab.slip('Another tab leads now').waitFor()
+    for (const tab of tabs.filter((one) => one !== leader)) await tab.notice('Another tab leads now').waitFor()
   }))

@@ -31,7 +31,7 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
 
 test('N9: tabs of one browser agree without a network and without a signaling server', () =>
   environment.play(async (scenario) => {
-    scenario.expectTrouble(/socket\.io|ERR_FAILED|WebSocket/)
+    scenario.allowErrors(/socket\.io|ERR_FAILED|WebSocket/)
     const { context } = await environment.machine('offline')
     await relaysOnly(context)
     await context.route(/\/socket\.io\//, (route) => route.abort())

@@ -95,7 +95,7 @@ describe('practice', () => {
 
   test('the narration code is not loaded by the front page or a list until the cluster panel opens', () =>
     environment.play(async (fixture) => {
-      const tab = await fixture.found('S', 'S1', 'Quick')
+      const tab = await fixture.createList('S', 'S1', 'Quick')
       await tab.add('Rope')
       await fixture.agree()
       /** The loaded scripts that contain the narrator. */

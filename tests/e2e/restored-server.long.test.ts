@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { keepIt, untilServerLeads } from '../support/keep-it.ts'
+import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
 import { builtPage } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -45,9 +45,9 @@ test('G10 G11: edits from before and after the keeper is restored from a backup 
       }
       return tab
     }
-    const first = await scenario.found('ann', 'Ann', 'Camping')
+    const first = await scenario.createList('ann', 'Ann', 'Camping')
     await first.add('Tent')
-    await keepIt(first)
+    await enableKeeper(first)
     await untilServerLeads(scenario, first)
     await first.close()
     await restart(() => cpSync(keep, backup, { recursive: true }))

@@ -1,43 +1,43 @@
 /** Rooms in real browsers: lost browsers, version upgrades, separate origins and expiry. */
 import { afterAll, expect, test } from 'vitest'
-import { RoomStage, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
+import { RoomEnvironment, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
 
-const environment = new RoomStage()
+const environment = new RoomEnvironment()
 afterAll(() => environment.close())
 
 test("when the leader's browser is killed, the other room member reports who is missing, forces a new cluster, and merges on its return", async () => {
   const ada = await environment.open('A', 'Ada')
-  const { link } = await ada.look()
+  const { link } = await ada.view()
   const ben = await environment.open('B', 'Ben', link)
-  await until('both are here', async () => (await ben.look()).people.length === 2)
+  await until('both are here', async () => (await ben.view()).people.length === 2)
   // The browser in use becomes the leader. The follower of two does not continue alone when the leader is lost.
   for (let k = 0; k < 30; k++) await ada.do('count')
   await environment.kill('A')
   await until('Ben waits or leads', async () => {
-    const { waiting } = await ben.look()
+    const { waiting } = await ben.view()
     return waiting?.for === 'people'
   })
-  expect((await ben.look()).waiting).toMatchObject({ people: [{ name: 'Ada' }] })
+  expect((await ben.view()).waiting).toMatchObject({ people: [{ name: 'Ada' }] })
   await ben.goOn()
   expect(await ben.do('take', 7)).toEqual({ yours: 7 })
   await environment.restart('A')
   const again = await environment.open('A', 'Ada', link)
   await until(
     'both have the seat',
-    async () => (await again.look()).state.seats['7'] !== undefined && (await again.look()).people.length === 2,
+    async () => (await again.view()).state.seats['7'] !== undefined && (await again.view()).people.length === 2,
   )
   expect(await again.do('take', 8)).toEqual({ yours: 8 })
 })
 
 test('a tab with a newer room version upgrades the state, and the older tab is asked to reload', async () => {
   const old = await environment.open('A', 'Ada')
-  const { link } = await old.look()
+  const { link } = await old.view()
   expect(await old.do('take', 1)).toEqual({ yours: 1 })
   const newer = SEATS.replace('start:', 'version: 2, upgrade(state) { state.rows = 2 }, start:')
   const young = await environment.open('B', 'Ben', link, newer)
-  expect((await young.look()).state).toMatchObject({ rows: 2 })
+  expect((await young.view()).state).toMatchObject({ rows: 2 })
   expect(await young.do('take', 2)).toEqual({ yours: 2 })
-  await until('the older tab is asked to reload', async () => (await old.look()).waiting?.for === 'reload')
+  await until('the older tab is asked to reload', async () => (await old.view()).waiting?.for === 'reload')
 })
 
 test('two rooms in one page have separate states and links', async () => {
@@ -52,14 +52,14 @@ test('two rooms in one page have separate states and links', async () => {
 })
 
 test('a room works when the page, the library and the signaling server have three different origins', async () => {
-  const [library, signals] = [new RoomStage(), new RoomStage()]
-  const pages = new RoomStage()
+  const [library, signals] = [new RoomEnvironment(), new RoomEnvironment()]
+  const pages = new RoomEnvironment()
   try {
     pages.library = `${await library.address}flotilla/room.js`
     const options = SEATS.replace('start:', `server: '${await signals.address}flotilla', start:`)
     const ada = await pages.open('A', 'Ada', '', options)
-    const ben = await pages.open('B', 'Ben', (await ada.look()).link, options)
-    await until('both see each other', async () => (await ben.look()).people.length === 2)
+    const ben = await pages.open('B', 'Ben', (await ada.view()).link, options)
+    await until('both see each other', async () => (await ben.view()).people.length === 2)
     expect(await ben.do('take', 1)).toEqual({ yours: 1 })
   } finally {
     for (const one of [pages, library, signals]) await one.close()
@@ -68,7 +68,7 @@ test('a room works when the page, the library and the signaling server have thre
 
 test('opening a room deletes a stored room that was not opened for 30 days', async () => {
   const tab = await environment.open('D', 'Dov')
-  const { link } = await tab.look()
+  const { link } = await tab.view()
   expect(await tab.do('take', 1)).toEqual({ yours: 1 })
   const key = await tab.page.evaluate(() => {
     const [found] = Object.keys(localStorage).filter((one) => one.startsWith('flotilla-room:'))
@@ -79,6 +79,6 @@ test('opening a room deletes a stored room that was not opened for 30 days', asy
   const other = await environment.open('D', 'Dov')
   await until('the old room is deleted', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
   const again = await environment.open('D', 'Dov', link)
-  expect((await again.look()).state.seats).toEqual({})
-  await until('the room has no members', async () => (await again.look()).waiting?.for === 'anybody')
+  expect((await again.view()).state.seats).toEqual({})
+  await until('the room has no members', async () => (await again.view()).waiting?.for === 'anybody')
 })

@@ -1,18 +1,18 @@
 /** Leader tabs close and browsers are killed while users race for seats. All tabs agree on one winner per seat. */
 import { afterAll, expect, test } from 'vitest'
-import { RoomStage, until, type RoomTab } from '../support/room-tab.ts'
+import { RoomEnvironment, until, type RoomTab } from '../support/room-tab.ts'
 
 const RACES = 200
-const environment = new RoomStage()
+const environment = new RoomEnvironment()
 afterAll(() => environment.close())
 
 test(`${RACES} races for a seat each have one winner while leaders are closed and killed`, { timeout: 600_000 }, async () => {
   const first = await environment.open('A', 'A0')
-  const { link } = await first.look()
+  const { link } = await first.view()
   const tabs = new Map<string, RoomTab>([['A', first]])
   for (const name of ['B', 'C']) tabs.set(name, await environment.open(name, `${name}0`, link))
   const areAllHere = (): Promise<boolean> =>
-    Promise.all([...tabs.values()].map((tab) => tab.look())).then((all) =>
+    Promise.all([...tabs.values()].map((tab) => tab.view())).then((all) =>
       all.every(({ people, waiting }) => people.length === 3 && waiting === null),
     )
   await until('all three are here', areAllHere)
@@ -36,10 +36,10 @@ test(`${RACES} races for a seat each have one winner while leaders are closed an
   }
 
   await until('all have the same seats', async () => {
-    const all = await Promise.all([...tabs.values()].map((tab) => tab.look()))
+    const all = await Promise.all([...tabs.values()].map((tab) => tab.view()))
     return new Set(all.map(({ state }) => JSON.stringify(state.seats))).size === 1
   })
-  const { state, people } = await tabs.get('A')!.look()
+  const { state, people } = await tabs.get('A')!.view()
   expect(Object.keys(state.seats)).toHaveLength(RACES)
   const idOf = new Map(people.map(({ id, name }) => [name[0]!, id]))
   for (const [seat, name] of won) expect(state.seats[seat], `seat ${seat}`).toBe(idOf.get(name))

@@ -1,19 +1,19 @@
 /** `openRoom` in third-party pages, with the real signaling server. */
 import { afterAll, expect, test } from 'vitest'
-import { RoomStage, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
+import { RoomEnvironment, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
 
 declare const room: SomeRoom
 
-const environment = new RoomStage()
+const environment = new RoomEnvironment()
 afterAll(() => environment.close())
 
 test('when two browsers race for the same seats, each seat has one winner and the loser learns who won', async () => {
   const ada = await environment.open('A', 'Ada')
-  const { link } = await ada.look()
+  const { link } = await ada.view()
   expect(link).toMatch(/#[\w-]{22}$/)
   const ben = await environment.open('B', 'Ben', link)
-  await until('both see each other', async () => (await ben.look()).people.length === 2 && (await ada.look()).people.length === 2)
-  const { people } = await ada.look()
+  await until('both see each other', async () => (await ben.view()).people.length === 2 && (await ada.view()).people.length === 2)
+  const { people } = await ada.view()
   expect(people.map(({ name, isMe }) => [name, isMe])).toEqual([
     ['Ada', true],
     ['Ben', false],
@@ -24,8 +24,8 @@ test('when two browsers race for the same seats, each seat has one winner and th
     expect(answers).toContainEqual({ yours: seat })
     expect(winner).toBeDefined()
   }
-  await until('both have the same state', async () => JSON.stringify((await ada.look()).state) === JSON.stringify((await ben.look()).state))
-  expect(Object.keys((await ada.look()).state.seats)).toHaveLength(20)
+  await until('both have the same state', async () => JSON.stringify((await ada.view()).state) === JSON.stringify((await ben.view()).state))
+  expect(Object.keys((await ada.view()).state.seats)).toHaveLength(20)
 })
 
 test('a failing room command rejects with an actionable error, and the room keeps working', async () => {
@@ -36,9 +36,9 @@ test('a failing room command rejects with an actionable error, and the room keep
   expect(await tab.do('endless')).toContain('Does it end?')
   expect(await tab.do('tkae')).toContain('no command tkae. It has take, count, where')
   expect(await tab.do('count')).toBe(1)
-  expect((await tab.look()).waiting).toBeNull()
+  expect((await tab.view()).waiting).toBeNull()
   // The room restores its link after an in-page anchor changes the hash.
-  const { link } = await tab.look()
+  const { link } = await tab.view()
   await tab.page.evaluate(() => (location.hash = 'chapter-2'))
   await tab.page.waitForURL(link)
   await tab.page.evaluate(() => room.leave())
@@ -47,8 +47,8 @@ test('a failing room command rejects with an actionable error, and the room keep
 
 test('a room with no members online shows its initial state and reports that it is waiting for `anybody`', async () => {
   const tab = await environment.open('A', 'Ada', `#${'A'.repeat(22)}`)
-  await until('the room reports that it has no members', async () => (await tab.look()).waiting?.for === 'anybody')
-  expect((await tab.look()).state).toEqual({ seats: {}, count: 0 })
+  await until('the room reports that it has no members', async () => (await tab.view()).waiting?.for === 'anybody')
+  expect((await tab.view()).state).toEqual({ seats: {}, count: 0 })
 })
 
 test('openRoom rejects with an explanation for missing storage, a bad link, a file: server or an invalid start state', async () => {

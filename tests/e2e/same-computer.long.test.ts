@@ -19,20 +19,22 @@ const environment = new TestEnvironment(
 )
 afterAll(() => environment.close())
 
-test.skipIf(localName() === null)("on the server's own computer, the share link of a list created at localhost offers a link to localhost, and vice versa", () =>
-  environment.play(async (scenario) => {
-    const first = await scenario.found('A', 'A1', 'Trip')
-    await first.add('Tent')
-    await scenario.agree()
-    await first.close()
-    const [shared] = server.addresses()
-    scenario.alsoAt(new URL(shared!).origin)
-    const { hash } = new URL(first.link)
-    const second = await scenario.open('A', 'A2', shared! + hash)
-    await second.page.getByRole('link', { name: new URL(scenario.url).host }).click()
-    await second.page.getByRole('checkbox', { name: 'Tent' }).waitFor()
-    expect(second.page.url()).toBe(first.link)
-    const elsewhere = await scenario.open('A', 'A3', `${scenario.url}#AAECAwQFBgcICQoLDA0ODw`)
-    await elsewhere.page.getByRole('link', { name: new URL(shared!).host }).waitFor()
-  }),
+test.skipIf(localName() === null)(
+  "on the server's own computer, the share link of a list created at localhost offers a link to localhost, and vice versa",
+  () =>
+    environment.play(async (scenario) => {
+      const first = await scenario.createList('A', 'A1', 'Trip')
+      await first.add('Tent')
+      await scenario.agree()
+      await first.close()
+      const [shared] = server.addresses()
+      scenario.allowHost(new URL(shared!).origin)
+      const { hash } = new URL(first.link)
+      const second = await scenario.open('A', 'A2', shared! + hash)
+      await second.page.getByRole('link', { name: new URL(scenario.url).host }).click()
+      await second.page.getByRole('checkbox', { name: 'Tent' }).waitFor()
+      expect(second.page.url()).toBe(first.link)
+      const elsewhere = await scenario.open('A', 'A3', `${scenario.url}#AAECAwQFBgcICQoLDA0ODw`)
+      await elsewhere.page.getByRole('link', { name: new URL(shared!).host }).waitFor()
+    }),
 )

@@ -58,7 +58,7 @@ test('with a full quota the page shows a warning, edits still reach the other br
 
 test('while IndexedDB is unreachable the page shows a warning, and pending edits are stored when it returns', () =>
   environment.play(async (scenario) => {
-    const tab = await scenario.found('C', 'C', 'Camping')
+    const tab = await scenario.createList('C', 'C', 'Camping')
     await tab.page.evaluate(() => {
       // Simulates Safari losing its IndexedDB connection in the background.
       const lose = (prototype: object, method: string): (() => void) => {

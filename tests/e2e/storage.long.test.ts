@@ -22,7 +22,7 @@ async function closeConnections(context: BrowserContext): Promise<void> {
 
 test('when the browser force-closes IndexedDB connections, no edit is lost and the node keeps its id', async () => {
   await environment.play(async (scenario) => {
-    const tab = await scenario.found('A', 'A', 'Camping')
+    const tab = await scenario.createList('A', 'A', 'Camping')
     const { id } = (await tab.status())!
     await tab.add('Tent')
     await scenario.agree()
@@ -40,12 +40,12 @@ test('when the browser force-closes IndexedDB connections, no edit is lost and t
 
 test('a deleted registry is rebuilt from the storage buckets, and the front page shows the list again', async () => {
   await environment.play(async (scenario) => {
-    const tab = await scenario.found('B', 'B', 'Picnic')
+    const tab = await scenario.createList('B', 'B', 'Picnic')
     const { id } = (await tab.status())!
     const { link } = tab
     await tab.add('Blanket')
     await scenario.agree()
-    scenario.expectTrouble(/404/) // The browser requests a favicon for /healthz, which gives a 404.
+    scenario.allowErrors(/404/) // The browser requests a favicon for /healthz, which gives a 404.
     await tab.page.goto(`${scenario.url}healthz`)
     await tab.page.evaluate(
       () =>
@@ -118,7 +118,7 @@ test('persistent storage is requested when the user first presses Share, and not
       StorageManager.prototype.persist = () => Promise.resolve((asked.count += 1) > 0)
     })
     await tab.reload()
-    await tab.found('Asked')
+    await tab.createList('Asked')
     const count = () => tab.page.evaluate(() => (window as unknown as { asked: { count: number } }).asked.count)
     await tab.page.getByRole('button', { name: 'Share' }).waitFor()
     expect(await count()).toBe(0)

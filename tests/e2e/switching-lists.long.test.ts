@@ -8,11 +8,11 @@ afterAll(() => environment.close())
 
 /** Sets up two lists: Ann's tab has visited Work and now shows Home, which Ben also has open. */
 async function twoLists(scenario: Scenario): Promise<{ ann: Tab; ben: Tab; work: string; home: string }> {
-  const ann = await scenario.found('ann', 'Ann', 'Work')
+  const ann = await scenario.createList('ann', 'Ann', 'Work')
   const work = ann.link
   await ann.add('Report')
   await scenario.agree()
-  const ben = await scenario.found('ben', 'Ben', 'Home')
+  const ben = await scenario.createList('ben', 'Ben', 'Home')
   await ben.add('Milk')
   await visit(ann, ben.link, 'Home')
   await scenario.agree()

@@ -18,7 +18,7 @@ const agreed = async (tab: Tab) => (await tab.items()).map(({ text, done }) => `
 describe('pasting a list', () => {
   test('a pasted list loses its bullets, keeps its check marks, is undone in one step, and survives export and re-import', () =>
     environment.play(async (scenario) => {
-      const tab = await scenario.found('A', 'A1', 'Picnic')
+      const tab = await scenario.createList('A', 'A1', 'Picnic')
       await tab.add('[x] typed by hand')
       await scenario.agree()
       await paste(tab, '- Bananas\n1. Rice\n2) Beans\n[x] Salt\n- [x] Pepper\n☐ Soap\n☑ Towels\n\u200b\n-5 °C sleeping bag\r\n')
@@ -35,7 +35,7 @@ describe('pasting a list', () => {
       await tab.page.getByRole('menuitem', { name: 'Save a copy' }).click()
       const [saved] = await Promise.all([tab.page.waitForEvent('download'), tab.page.getByRole('button', { name: /^Text/ }).click()])
       expect(saved.suggestedFilename()).toBe('Picnic.txt')
-      const other = await scenario.found('A', 'A2', 'Another picnic')
+      const other = await scenario.createList('A', 'A2', 'Another picnic')
       await paste(other, await readFile(await saved.path(), 'utf8'))
       await expect.poll(() => agreed(other)).toEqual(list)
     }))
@@ -44,7 +44,7 @@ describe('pasting a list', () => {
 describe('opening an untidy share link', () => {
   test('a share link with surrounding text opens from the address bar or the paste sheet, and the address is cleaned up', () =>
     environment.play(async (scenario) => {
-      const tab = await scenario.found('A', 'A1', 'Picnic')
+      const tab = await scenario.createList('A', 'A1', 'Picnic')
       const { link } = tab
       const typed = await scenario.open('A', 'A2', `${link})%20see%20you?utm_source=chat`)
       await typed.page.getByRole('heading', { name: 'Picnic' }).waitFor()

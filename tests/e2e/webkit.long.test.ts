@@ -60,25 +60,28 @@ const RECORD_STYLESHEETS = `new MutationObserver(() => {
   if (document.querySelector('#page > *') !== null) window.sheets ??= document.styleSheets.length
 }).observe(document, { subtree: true, childList: true })`
 
-test.skipIf(!hasWebKit())('WebKit renders nothing before the stylesheets load, even if they arrive after the scripts have run', async () => {
-  let begin = (): void => {}
-  const begun = new Promise<void>((resolve) => (begin = resolve))
-  const slow = createServer(async ({ url }, response) => {
-    if (url === '/note-sheets.js') return response.setHeader('content-type', 'text/javascript').end(RECORD_STYLESHEETS)
-    // The request for this worker shows that the page's script has run.
-    if (url!.includes('clock-worker')) begin()
-    if (url!.endsWith('.css')) await begun
-    const answer = await fetch(new URL(url!, site!.url))
-    const body = Buffer.from(await answer.arrayBuffer())
-    response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type')! })
-    return response.end(url === '/' ? body.toString().replace('<head>', '<head><script src="/note-sheets.js"></script>') : body)
-  })
-  await new Promise<void>((resolve) => slow.listen(0, 'localhost', resolve))
-  await webkit!.open(`http://localhost:${(slow.address() as AddressInfo).port}/`)
-  await vi.waitUntil(() => webkit!.run('return window.sheets !== undefined'), { timeout: 60_000, interval: 200 })
-  expect(await webkit!.run('return window.sheets')).toBe(
-    await webkit!.run(`return document.querySelectorAll('link[rel=stylesheet]').length`),
-  )
-  slow.closeAllConnections()
-  slow.close()
-})
+test.skipIf(!hasWebKit())(
+  'WebKit renders nothing before the stylesheets load, even if they arrive after the scripts have run',
+  async () => {
+    let begin = (): void => {}
+    const begun = new Promise<void>((resolve) => (begin = resolve))
+    const slow = createServer(async ({ url }, response) => {
+      if (url === '/note-sheets.js') return response.setHeader('content-type', 'text/javascript').end(RECORD_STYLESHEETS)
+      // The request for this worker shows that the page's script has run.
+      if (url!.includes('clock-worker')) begin()
+      if (url!.endsWith('.css')) await begun
+      const answer = await fetch(new URL(url!, site!.url))
+      const body = Buffer.from(await answer.arrayBuffer())
+      response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type')! })
+      return response.end(url === '/' ? body.toString().replace('<head>', '<head><script src="/note-sheets.js"></script>') : body)
+    })
+    await new Promise<void>((resolve) => slow.listen(0, 'localhost', resolve))
+    await webkit!.open(`http://localhost:${(slow.address() as AddressInfo).port}/`)
+    await vi.waitUntil(() => webkit!.run('return window.sheets !== undefined'), { timeout: 60_000, interval: 200 })
+    expect(await webkit!.run('return window.sheets')).toBe(
+      await webkit!.run(`return document.querySelectorAll('link[rel=stylesheet]').length`),
+    )
+    slow.closeAllConnections()
+    slow.close()
+  },
+)

@@ -1,7 +1,7 @@
 /** Builds a model's initial state by playing its `before` script. The model's bounds apply only from there on. */
 import { configurationOf } from '../../shared/raft/node.ts'
 import type { Moves } from './moves.ts'
-import { NOTHING } from './state.ts'
+import { ZERO_BOUNDS } from './state.ts'
 import type { Bounds, Move, State, Model } from './state.ts'
 
 const UNBOUNDED = 1_000
@@ -10,8 +10,8 @@ const UNBOUNDED = 1_000
  * Plays the script. `settle` delivers and saves everything. `add n3 n1` has n1 promote the learner n3. The other commands are `timeout n1`,
  * `saved n1`, `crash n1`, `restart n1`, `heartbeat n1`, `tick n1`, `rest n1`, `deliver n1 n2` and `drop`.
  */
-export function begin(model: Model, moves: Moves): State {
-  const bounds: Bounds = { ...NOTHING, ...model.bounds }
+export function initialState(model: Model, moves: Moves): State {
+  const bounds: Bounds = { ...ZERO_BOUNDS, ...model.bounds }
   const unbounded: Bounds = {
     timeouts: UNBOUNDED,
     heartbeats: UNBOUNDED,

@@ -8,7 +8,7 @@ import type { Term } from '../../shared/raft/types.ts'
 import type { Place } from './state.ts'
 
 /** True if the message can have no further effect. `to` and `from` are the current states of its two nodes. */
-export function isSpent(message: Message, to: Place, from: Place, termMax: Term): boolean {
+export function isDeadMessage(message: Message, to: Place, from: Place, termMax: Term): boolean {
   const stored = to.disk.durable.currentTerm
   const { core } = to
   const role = core !== null && core.currentTerm === message.term ? core.role.name : null

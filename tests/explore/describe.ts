@@ -1,7 +1,7 @@
 /** Formats a move of a counterexample as a line of the scripted-cluster DSL in tests/support/cluster. */
 import type { Move } from './state.ts'
 
-export function tell(move: Move): string {
+export function describeMove(move: Move): string {
   switch (move.type) {
     case 'deliver':
     case 'copy': {

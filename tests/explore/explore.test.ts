@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Keys, hash } from './keys.ts'
 import { Moves } from './moves.ts'
 import type { State, Model } from './state.ts'
-import { begin } from './counterexample.ts'
+import { initialState } from './counterexample.ts'
 
 const NO_EVENTS = { events: {}, statesMax: Infinity, statesMin: 0 }
 const TWO: Model = { name: 'two', ids: ['n1', 'n2'], voters: ['n1', 'n2'], bounds: { timeouts: 2, crashes: 1 }, termMax: 2, ...NO_EVENTS }
@@ -51,7 +51,7 @@ test('the state hash has no collisions among 10,000 similar keys', () => {
 
 /** All reachable states, each once. */
 function visit(model: Model, moves: Moves): readonly State[] {
-  const first = begin(model, moves)
+  const first = initialState(model, moves)
   const all = [first]
   const known = new Set([moves.keys.of(first)])
   for (const state of all) {

@@ -1,13 +1,13 @@
 /** Mutant: an idle node does not wake when its election timer fires. */
 import { inFile } from '../mutants/mutant.ts'
-import type { BrokenRule } from './mutants.ts'
+import type { ModelMutant } from './mutants.ts'
 
 const NEVER_WAKES = {
   patches: [inFile('election')('if (node.rests) return rouse(turn)', 'if (node.rests) return')],
   invariants: 'harm',
 } as const
 
-export const REST_RULES: readonly BrokenRule[] = [
+export const IDLE_RULES: readonly ModelMutant[] = [
   {
     ...NEVER_WAKES,
     rule: 'a node that misses its leader at rest wakes',

@@ -6,11 +6,11 @@ import type { Durable } from '../../shared/raft/node.ts'
 import type { Save } from '../../shared/raft/persistence.ts'
 import type { Entry, Index, NodeId } from '../../shared/raft/types.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
-import type { Birth, SaveRecord, Start } from '../../shared/wire/journal-record.ts'
+import type { CreationRecord, SaveRecord, StartRecord } from '../../shared/wire/journal-record.ts'
 import { beginStart } from '../../shared/wire/journal-replay.ts'
 import type { Place } from './state.ts'
 
-type Record = Birth | Start | SaveRecord
+type Record = CreationRecord | StartRecord | SaveRecord
 
 export interface Journal {
   readonly durable: Durable
@@ -24,10 +24,10 @@ export interface Journal {
 
 const CLUSTER = '000102030405060708090a0b0c0d0e0f'
 
-export function birth(node: NodeId, entries: readonly Entry[], keepsRecords: boolean): Journal {
+export function createJournal(node: NodeId, entries: readonly Entry[], keepsRecords: boolean): Journal {
   const durable: Durable = { currentTerm: 0, votedFor: null, entries, commitIndex: 1 }
   const { currentTerm: term, votedFor, commitIndex } = durable
-  const first: Birth = {
+  const first: CreationRecord = {
     kind: 'birth',
     cluster: CLUSTER,
     node,
@@ -71,7 +71,7 @@ export function open(journal: Journal): Journal | null {
   const added = records.map((bytes, k) => {
     const read = decodeRecord(journal.records.length + k + 1, bytes)
     if (!read.ok) throw new Error('the start record cannot be decoded')
-    return read.value as Start
+    return read.value as StartRecord
   })
   const { term: currentTerm, votedFor, entries, commitIndex } = state
   return { ...journal, durable: { currentTerm, votedFor, entries, commitIndex }, records: [...journal.records, ...added] }

@@ -20,7 +20,7 @@ import type { Message } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Body, Configuration, Entry, Member, NodeId } from '../../shared/raft/types.ts'
 import type { Journal } from './journal.ts'
-import type { Agreed, Bounds, Flying, Place, State, Model } from './state.ts'
+import type { Agreed, Bounds, InFlightMessage, Place, State, Model } from './state.ts'
 
 type Naming = ReadonlyMap<NodeId, string>
 
@@ -28,7 +28,7 @@ export class Keys {
   readonly #namings: readonly Naming[]
   /** For each naming, the position of the node called k. */
   readonly #orders: readonly (readonly number[])[]
-  readonly #flights = new Map<string, Flying>()
+  readonly #flights = new Map<string, InFlightMessage>()
   readonly #configurations = new WeakMap<Configuration, Map<Naming, string>>()
   readonly #sorted: boolean
 
@@ -55,7 +55,7 @@ export class Keys {
   }
 
   /** Interns a message: equal messages share one object. */
-  flying(message: Message): Flying {
+  flying(message: Message): InFlightMessage {
     const key = this.#message(message, this.#namings[0]!)
     const known = this.#flights.get(key)
     if (known !== undefined) return known
@@ -83,7 +83,9 @@ export class Keys {
     const { issued } = core.saves
     const waiting = held.map(({ message, after }) => `${after! - issued.number}${this.#message(message, name)}`).sort()
     const saving =
-      save === null ? '' : `s${save.term}${nodeKey(name, save.votedFor)}${save.commitIndex},${save.from}${this.#entries(save.entries, name)}`
+      save === null
+        ? ''
+        : `s${save.term}${nodeKey(name, save.votedFor)}${save.commitIndex},${save.from}${this.#entries(save.entries, name)}`
     return `${stored}${this.#core(core, name)}${saving}h${waiting.join(';')}@${clock}`
   }
 

@@ -4,7 +4,7 @@ import type { Place } from './state.ts'
 /** The cache is cleared at this many results, to bound memory. */
 const KNOWN_MAX = 300_000
 
-export class Once {
+export class PlaceMemo {
   #known = new WeakMap<Place, Map<unknown, unknown>>()
   #count = 0
 

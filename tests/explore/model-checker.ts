@@ -8,7 +8,7 @@ import type { Model } from './state.ts'
 /** True for models that take at most a second or two. `npm test` checks only these. */
 export const isSmall = ({ statesMin }: Model): boolean => statesMin < 20_000
 
-export function holdInEveryState(models: readonly Model[]): void {
+export function testModels(models: readonly Model[]): void {
   describe('model checking', () => {
     test.each(models)('the invariants hold in every visited state of the model $name', (model) => {
       const { violation, states, isComplete, events, waiting } = explore(model)

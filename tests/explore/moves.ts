@@ -1,6 +1,6 @@
 /**
  * The transition relation of a model: the possible moves and their results, computed with the real Raft core. It does not use the core
- * simulation's server, which mutates in place: here thousands of states share one immutable `Place`, and a journal with late writes is
+ * simulation's server, which mutates in place: here thousands of states share one immutable `ActionContext`, and a journal with late writes is
  * replayed by the real code.
  */
 import { farewells } from '../../shared/raft/farewell.ts'
@@ -13,16 +13,24 @@ import type { Message } from '../../shared/raft/messages.ts'
 import type { Command, Configuration, Entry, Millis, NodeId } from '../../shared/raft/types.ts'
 import { memberOf } from '../sim/core/cluster.ts'
 import { ROOMY } from '../support/settings.ts'
-import { add, birth, hinted, isHintDue, open } from './journal.ts'
+import { add, createJournal, hinted, isHintDue, open } from './journal.ts'
 import type { Journal } from './journal.ts'
 import { Keys } from './keys.ts'
-import { Once } from './memoize.ts'
-import { isSpent } from './dead-messages.ts'
-import { Broken, agreeing, matching, observed, promised, rewritten, stored } from './invariants.ts'
-import { arrived, unadorned } from './in-flight.ts'
-import { due, isWaited, rested, unheard } from './timer-moves.ts'
-import { NOTHING, spend } from './state.ts'
-import type { Bounds, Flying, Move, Past, Place, State, Model } from './state.ts'
+import { PlaceMemo } from './memoize.ts'
+import { isDeadMessage } from './dead-messages.ts'
+import {
+  InvariantViolation,
+  checkCommitted,
+  checkLogMatching,
+  observeStep,
+  checkPromise,
+  checkJournalUpdate,
+  checkCommitQuorum,
+} from './invariants.ts'
+import { copyMessage, normalizeMessage } from './in-flight.ts'
+import { withHeartbeatDue, awaitsReply, withoutDeadlines, withSilentMembers } from './timer-moves.ts'
+import { ZERO_BOUNDS, spend } from './state.ts'
+import type { Bounds, InFlightMessage, Move, StateHistory, Place, State, Model } from './state.ts'
 
 const SETTINGS: Settings = { ...ROOMY, preVote: false, appendsInFlight: 2, uncommittedMax: 100 }
 
@@ -35,8 +43,8 @@ export type Invariants = 'none' | 'harm' | 'all'
 /** A mutable copy of a state, while a move is applied. */
 interface Draft {
   readonly places: Place[]
-  flight: Flying[]
-  past: Past
+  flight: InFlightMessage[]
+  past: StateHistory
   readonly left: Bounds
 }
 
@@ -46,7 +54,7 @@ export class Moves {
   readonly #invariants: Invariants
   readonly #settings: Settings
   readonly #dropsDeadMessages: boolean
-  readonly #memo = new Once()
+  readonly #memo = new PlaceMemo()
 
   constructor(model: Model, invariants: Invariants, { forgetsSpent = true } = {}) {
     this.#dropsDeadMessages = forgetsSpent
@@ -60,8 +68,8 @@ export class Moves {
   first(): State {
     const { ids, voters, learners = [], bounds, lateWrites = false } = this.#model
     const entry: Entry = { index: 1, term: 0, time: 0, body: { type: 'configuration', configuration: configuration(voters, learners) } }
-    const places = ids.map((id): Place => this.#started(id, birth(id, [entry], lateWrites), 0))
-    return { places, flight: [], past: { led: 0, agreed: [{ entry, since: 0 }] }, left: { ...NOTHING, ...bounds } }
+    const places = ids.map((id): Place => this.#started(id, createJournal(id, [entry], lateWrites), 0))
+    return { places, flight: [], past: { led: 0, agreed: [{ entry, since: 0 }] }, left: { ...ZERO_BOUNDS, ...bounds } }
   }
 
   /** All moves that are possible in this state. A message that is never delivered counts as lost, so loss is not a move. */
@@ -83,7 +91,7 @@ export class Moves {
     try {
       if (!this.#apply(draft, move)) return null
     } catch (error) {
-      if (this.#invariants === 'all' || error instanceof Broken) throw error
+      if (this.#invariants === 'all' || error instanceof InvariantViolation) throw error
       return null
     }
     if (this.#dropsDeadMessages) this.#dropDeadMessages(draft)
@@ -112,7 +120,7 @@ export class Moves {
       return
     }
     if (left.heartbeats > 0) moves.push({ type: 'heartbeat', at })
-    if (left.heartbeats > 0 && isWaited(core)) moves.push({ type: 'silence', at })
+    if (left.heartbeats > 0 && awaitsReply(core)) moves.push({ type: 'silence', at })
     if (left.proposals > 0) moves.push({ type: 'propose', at })
     for (const { id } of left.transfers > 0 ? places : []) if (id !== place.id) moves.push({ type: 'transfer', at, to: id })
     if (left.changes === 0) return
@@ -122,7 +130,7 @@ export class Moves {
   #apply(draft: Draft, move: Move): boolean {
     if (move.type === 'deliver' || move.type === 'copy') {
       if (move.type === 'deliver') draft.flight.splice(draft.flight.indexOf(move.flying), 1)
-      this.#step(draft, this.#at(move.flying.message.to), move.flying, { type: 'message', message: arrived(move.flying.message) })
+      this.#step(draft, this.#at(move.flying.message.to), move.flying, { type: 'message', message: copyMessage(move.flying.message) })
       return true
     }
     const { at } = move
@@ -131,9 +139,11 @@ export class Moves {
       case 'timeout':
         return this.#step(draft, at, 'timeout', { type: 'wake' }, (core) => ({ ...core.role, deadline: place.clock, graced: true }))
       case 'heartbeat':
-        return this.#step(draft, at, 'heartbeat', { type: 'wake' }, due)
+        return this.#step(draft, at, 'heartbeat', { type: 'wake' }, withHeartbeatDue)
       case 'silence':
-        return this.#step(draft, at, 'silence', { type: 'wake' }, (core) => due({ ...core, role: unheard(core.role) }))
+        return this.#step(draft, at, 'silence', { type: 'wake' }, (core) =>
+          withHeartbeatDue({ ...core, role: withSilentMembers(core.role) }),
+        )
       case 'propose': {
         const seq = 1 + (this.#model.bounds.proposals ?? 0) - draft.left.proposals
         return this.#step(draft, at, `propose ${seq}`, { type: 'proposal', commands: [command(seq)] })
@@ -174,9 +184,9 @@ export class Moves {
     const { core, after, waiting, leaving } = this.#memo.of(place, change, () => this.#computeStep(place, input, adjust))
     if (input.type === 'change' && core.log === before.log) return false
     draft.places[at] = after
-    if (core.log !== before.log && this.#invariants === 'all') matching(core, draft.places)
-    if (this.#invariants === 'all') stored(before, core, draft.places)
-    if (this.#invariants !== 'none') draft.past = observed(before, core, draft.past)
+    if (core.log !== before.log && this.#invariants === 'all') checkLogMatching(core, draft.places)
+    if (this.#invariants === 'all') checkCommitQuorum(before, core, draft.places)
+    if (this.#invariants !== 'none') draft.past = observeStep(before, core, draft.past)
     draft.places[at] = waiting
     this.#send(draft, leaving)
     // As in the host, the next step learns what was applied.
@@ -188,21 +198,21 @@ export class Moves {
   #computeStep(place: Place, input: Input, adjust?: (core: RaftNode) => Role) {
     const before = place.core!
     const { node, output } = step(adjust ? { ...before, role: adjust(before) } : before, [input], { now: place.clock, random: 0 })
-    const core = rested(node, place.clock)
+    const core = withoutDeadlines(node, place.clock)
     const after: Place = { ...place, core, save: output.save ?? place.save, keys: [] }
-    const sent = output.send.map((outgoing) => ({ ...outgoing, message: unadorned(outgoing.message) }))
+    const sent = output.send.map((outgoing) => ({ ...outgoing, message: normalizeMessage(outgoing.message) }))
     const held = sent.filter((outgoing) => outgoing.after !== null)
     const waiting: Place = held.length === 0 ? after : { ...after, held: [...place.held, ...held], keys: [] }
     const leaving = sent.filter((outgoing) => outgoing.after === null).map(({ message }) => this.#flying(message, after))
     return { core, after, waiting, leaving }
   }
 
-  #flying(message: Message, place: Place): Flying {
-    if (this.#invariants === 'all') promised(message, place)
+  #flying(message: Message, place: Place): InFlightMessage {
+    if (this.#invariants === 'all') checkPromise(message, place)
     return this.keys.flying(message)
   }
 
-  #send({ flight }: Draft, leaving: readonly Flying[]): void {
+  #send({ flight }: Draft, leaving: readonly InFlightMessage[]): void {
     for (const flying of leaving) if (!flight.includes(flying)) flight.push(flying)
   }
 
@@ -218,10 +228,10 @@ export class Moves {
     return this.#step(draft, at, 'saved', { type: 'saved', number: save.number })
   }
 
-  #landed(place: Place, save: Save): { readonly after: Place | null; readonly leaving: readonly Flying[] } {
+  #landed(place: Place, save: Save): { readonly after: Place | null; readonly leaving: readonly InFlightMessage[] } {
     const disk = add(place.disk, place.record + 1, save)
     if (disk === null) return { after: null, leaving: [] }
-    if (this.#invariants === 'all') rewritten(place.id, place.disk, disk)
+    if (this.#invariants === 'all') checkJournalUpdate(place.id, place.disk, disk)
     const isDue = ({ after }: Outgoing): boolean => after! <= save.number
     const held = place.held.filter((outgoing) => !isDue(outgoing))
     const after: Place = { ...place, disk, record: place.record + 1, save: null, held, keys: [] }
@@ -244,19 +254,19 @@ export class Moves {
     const place = this.#memo.of(before, 'restart', () => {
       const { id, disk, clock } = before
       const opened = open(disk)
-      if (opened === null) throw new Broken(`the journal of ${id} contradicts itself`)
-      if (this.#invariants === 'all') rewritten(id, disk, opened)
+      if (opened === null) throw new InvariantViolation(`the journal of ${id} contradicts itself`)
+      if (this.#invariants === 'all') checkJournalUpdate(id, disk, opened)
       return this.#started(id, opened, clock)
     })
     draft.places[at] = place
-    if (this.#invariants !== 'none') draft.past = { ...draft.past, agreed: agreeing(place.core!, 1, draft.past.agreed) }
+    if (this.#invariants !== 'none') draft.past = { ...draft.past, agreed: checkCommitted(place.core!, 1, draft.past.agreed) }
     return true
   }
 
   #started(id: NodeId, disk: Journal, clock: Millis): Place {
     const moment = { now: clock, random: 0 }
     const { node } = step(start(id, disk.durable, this.#settings, moment), [{ type: 'wake' }], moment)
-    return { id, core: rested(node, clock), held: [], save: null, disk, record: disk.records.length, clock, keys: [] }
+    return { id, core: withoutDeadlines(node, clock), held: [], save: null, disk, record: disk.records.length, clock, keys: [] }
   }
 
   /** The oldest write of a dead host reaches the disk now, or collides and is aborted. */
@@ -264,7 +274,7 @@ export class Moves {
     const place = draft.places[at]!
     const [{ number, save }, ...late] = place.disk.late as [Journal['late'][number], ...Journal['late']]
     const landed = add(place.disk, number, save) ?? { ...place.disk, hasCollided: true }
-    if (this.#invariants === 'all') rewritten(place.id, place.disk, landed)
+    if (this.#invariants === 'all') checkJournalUpdate(place.id, place.disk, landed)
     draft.places[at] = { ...place, disk: { ...landed, late }, keys: [] }
     return true
   }
@@ -276,14 +286,15 @@ export class Moves {
     const place = draft.places[at]!
     this.#send(
       draft,
-      messages.map((farewell) => this.#flying(unadorned(farewell), place)),
+      messages.map((farewell) => this.#flying(normalizeMessage(farewell), place)),
     )
     return this.#crash(draft, at, false)
   }
 
   #dropDeadMessages(draft: Draft): void {
     const place = (id: NodeId): Place => draft.places[this.#at(id)]!
-    const isDead = ({ message }: Flying): boolean => isSpent(message, place(message.to), place(message.from), this.#model.termMax)
+    const isDead = ({ message }: InFlightMessage): boolean =>
+      isDeadMessage(message, place(message.to), place(message.from), this.#model.termMax)
     if (draft.flight.some(isDead)) draft.flight = draft.flight.filter((flying) => !isDead(flying))
   }
 

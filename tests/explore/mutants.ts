@@ -3,10 +3,10 @@
  * format of tests/mutants.
  */
 import { inFile, type Patch } from '../mutants/mutant.ts'
-import { REST_RULES } from './idle-mutants.ts'
+import { IDLE_RULES } from './idle-mutants.ts'
 import type { Invariants } from './moves.ts'
 
-export interface BrokenRule {
+export interface ModelMutant {
   readonly rule: string
   readonly model: string
   readonly patches: readonly Patch[]
@@ -35,9 +35,13 @@ const COUNTS_UNSAVED = raft(
   'voter === id ? log.lastIndex + 0 * saves.durable.lastIndex : (role.progress.get(voter)?.matchIndex ?? 0),\n  )\n  if',
 )
 
-const NO_DURABILITY_ASSERT = raft('invariants', "assert(durable.term === node.currentTerm, 'a leader is durable in its term')", 'void durable')
+const NO_DURABILITY_ASSERT = raft(
+  'invariants',
+  "assert(durable.term === node.currentTerm, 'a leader is durable in its term')",
+  'void durable',
+)
 
-export const BROKEN_RULES: readonly BrokenRule[] = [
+export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'a vote waits for the newest save issued or owed',
     model: 'a vote request repeated while its save is in flight',
@@ -296,5 +300,5 @@ export const BROKEN_RULES: readonly BrokenRule[] = [
     invariant: /contradicts itself/,
     moves: 15,
   },
-  ...REST_RULES,
+  ...IDLE_RULES,
 ]

@@ -4,7 +4,7 @@
  * sequence proves a yes, and an exhaustive search proves a no.
  */
 import { isChangeInFlight, mayCampaign } from '../../shared/raft/node.ts'
-import type { Flying, Move, State } from './state.ts'
+import type { InFlightMessage, Move, State } from './state.ts'
 import type { Moves } from './moves.ts'
 
 /** Maximum number of consecutive campaigns. Each is either won or teaches a node a newer term or log. */
@@ -68,6 +68,6 @@ function drain(state: State, moves: Moves): State {
 function reliableMove({ places, flight }: State): Move | null {
   const at = places.findIndex(({ save }) => save !== null)
   if (at >= 0) return { type: 'saved', at }
-  const flying = flight.find((one: Flying) => places.some(({ id, core }) => id === one.message.to && core !== null))
+  const flying = flight.find((one: InFlightMessage) => places.some(({ id, core }) => id === one.message.to && core !== null))
   return flying === undefined ? null : { type: 'deliver', flying }
 }

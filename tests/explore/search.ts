@@ -3,14 +3,14 @@ import { configurationOf, isChangeInFlight } from '../../shared/raft/node.ts'
 import { isQuorum } from '../../shared/raft/quorum.ts'
 import { BrokenInvariant } from '../../shared/assert.ts'
 import { hash } from './keys.ts'
-import { Broken } from './invariants.ts'
+import { InvariantViolation } from './invariants.ts'
 import { Moves } from './moves.ts'
 import type { Invariants } from './moves.ts'
 import { canCommit, canCommitTogether } from './recovery.ts'
 import { committedConfiguration } from './state.ts'
 import type { State, Model } from './state.ts'
-import { begin } from './counterexample.ts'
-import { tell } from './describe.ts'
+import { initialState } from './counterexample.ts'
+import { describeMove } from './describe.ts'
 
 export interface Violation {
   readonly invariant: string
@@ -65,7 +65,7 @@ class Search {
     this.#moves = new Moves(model, invariants)
     this.#lookahead = new Moves(model, 'none')
     this.#statesMax = statesMax
-    this.#first = begin(model, this.#moves)
+    this.#first = initialState(model, this.#moves)
     for (const event of Object.keys(model.events)) this.#events[event] = 0
   }
 
@@ -97,8 +97,8 @@ class Search {
         const fresh = after === null ? null : this.#visit(after, number, moveIndex)
         if (fresh !== null) next.push({ number: fresh, state: after! })
       } catch (error) {
-        if (!(error instanceof Broken || error instanceof BrokenInvariant)) throw error
-        return { invariant: error.message, schedule: [...this.#schedule(number), tell(move)] }
+        if (!(error instanceof InvariantViolation || error instanceof BrokenInvariant)) throw error
+        return { invariant: error.message, schedule: [...this.#schedule(number), describeMove(move)] }
       }
     }
     return null
@@ -121,13 +121,15 @@ class Search {
     // States that differ only in messages in flight or remaining bounds have the same result.
     const key = this.#moves.keys.of({ ...state, flight: [], left: this.#first.left })
     if (!this.#memoized(state, `together${key}`, canCommitTogether))
-      throw new Broken('wedged for good: with everybody back, nobody can commit')
+      throw new InvariantViolation('wedged for good: with everybody back, nobody can commit')
     const isRunning = (id: string): boolean => state.places.some((place) => place.id === id && place.core !== null)
     if (!isQuorum(committedConfiguration(state), isRunning) || this.#memoized(state, `living${key}`, canCommit)) return
     this.#waiting++
     this.#waitingSchedule ??= this.#schedule(number)
-    const isExcused = state.places.some(({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isRunning))
-    if (!isExcused || this.#model.forbidsWaiting === true) throw new Broken('a living majority cannot go on')
+    const isExcused = state.places.some(
+      ({ core }) => core !== null && isChangeInFlight(core) && !isQuorum(configurationOf(core), isRunning),
+    )
+    if (!isExcused || this.#model.forbidsWaiting === true) throw new InvariantViolation('a living majority cannot go on')
   }
 
   /** Evaluates `question` once per key. */
@@ -147,7 +149,7 @@ class Search {
     return moveIndexes.toReversed().map((moveIndex) => {
       const move = this.#moves.from(state)[moveIndex]!
       state = this.#moves.after(state, move)!
-      return tell(move)
+      return describeMove(move)
     })
   }
 

@@ -25,7 +25,7 @@ export interface Place {
 }
 
 /** A message in flight. Equal messages are the same object within one search. */
-export interface Flying {
+export interface InFlightMessage {
   readonly message: Message
   readonly keys: readonly string[]
 }
@@ -37,7 +37,7 @@ export interface Agreed {
 }
 
 /** History variables, which survive crashes. They are part of the state, so they hold only what the invariants need. */
-export interface Past {
+export interface StateHistory {
   /** Bit t is set if term t had a leader. */
   readonly led: number
   /** The committed log, from index 1. */
@@ -61,7 +61,7 @@ export interface Bounds {
   readonly rests: number
 }
 
-export const NOTHING: Bounds = {
+export const ZERO_BOUNDS: Bounds = {
   timeouts: 0,
   heartbeats: 0,
   proposals: 0,
@@ -77,8 +77,8 @@ export const NOTHING: Bounds = {
 
 export interface State {
   readonly places: readonly Place[]
-  readonly flight: readonly Flying[]
-  readonly past: Past
+  readonly flight: readonly InFlightMessage[]
+  readonly past: StateHistory
   readonly left: Bounds
 }
 
@@ -118,8 +118,8 @@ export interface Model {
 }
 
 export type Move =
-  | { readonly type: 'deliver'; readonly flying: Flying }
-  | { readonly type: 'copy'; readonly flying: Flying }
+  | { readonly type: 'deliver'; readonly flying: InFlightMessage }
+  | { readonly type: 'copy'; readonly flying: InFlightMessage }
   | {
       readonly type:
         | 'timeout'

@@ -6,7 +6,7 @@ import type { Millis, NodeId } from '../../shared/raft/types.ts'
 type Leader = Extract<Role, { name: 'leader' }>
 
 /** Sets all of a node's deadlines to "never", so that only a move can trigger them (see keys.ts). */
-export function rested(core: RaftNode, clock: Millis): RaftNode {
+export function withoutDeadlines(core: RaftNode, clock: Millis): RaftNode {
   const { role } = core
   const waits = { deadline: Infinity, graced: false }
   if (role.name === 'leader')
@@ -34,18 +34,18 @@ function sentLongAgo(progress: Leader['progress']): Leader['progress'] {
 }
 
 /** Makes a leader's next heartbeat due, also for idle members. */
-export function due({ role }: RaftNode): Role {
+export function withHeartbeatDue({ role }: RaftNode): Role {
   return role.name === 'leader' ? { ...role, heartbeatDue: -Infinity, rest: { ...role.rest, due: -Infinity } } : role
 }
 
 /** Makes every member count as silent, as if its last ack were long ago. */
-export function unheard(role: Role): Role {
+export function withSilentMembers(role: Role): Role {
   if (role.name !== 'leader') return role
   const silent = ([id, known]: [NodeId, Progress]): [NodeId, Progress] => [id, { ...known, ackedSentAt: -Infinity }]
   return { ...role, progress: new Map([...role.progress].map(silent)) }
 }
 
 /** True if this leader is waiting for a member's reply. */
-export function isWaited({ role }: RaftNode): boolean {
+export function awaitsReply({ role }: RaftNode): boolean {
   return role.name === 'leader' && [...role.progress.values()].some(({ state, flow }) => state === 'stream' && flow.underWay.length > 0)
 }

@@ -15,13 +15,13 @@ export interface Fuzzed<T> {
   /** The offset of the packed value, for formats with a header and one value. Otherwise null. */
   readonly head: number | null
   /** Fixes up damaged bytes so that they pass the first check, such as a checksum. */
-  readonly dress?: (bytes: Uint8Array) => Uint8Array
+  readonly fixUp?: (bytes: Uint8Array) => Uint8Array
   /** Error types that must each occur at least once for this format. */
   readonly refusals: readonly string[]
 }
 
 /** Returns a generator of randomly damaged samples. */
-export function damaged<T>({ good, head, dress: fixUp = (bytes) => bytes }: Fuzzed<T>): (prng: Prng) => Uint8Array {
+export function damaged<T>({ good, head, fixUp = (bytes) => bytes }: Fuzzed<T>): (prng: Prng) => Uint8Array {
   const values = head === null ? [] : good.map((sample) => valueOf(sample.subarray(head)))
   return (prng) => {
     const at = prng.below(good.length)

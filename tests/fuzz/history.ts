@@ -1,6 +1,6 @@
 /** Generates random valid journals, each with its expected state. That state is computed independently of the replay code. */
 import type { Entry, Index } from '../../shared/raft/types.ts'
-import { encodeRecord, type Base, type Birth, type RecordContent } from '../../shared/wire/journal-record.ts'
+import { encodeRecord, type BaseRecord, type CreationRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
 import { prng as prngOf, type Prng } from './prng.ts'
 import { anyId, entriesAfter, times } from './values.ts'
 
@@ -55,7 +55,7 @@ function begin(prng: Prng, contents: RecordContent[]): { readonly first: number;
   const { nonce, votedFor, commitIndex } = state
   const hard = { term, votedFor, commitIndex }
   if (prng.below(3) > 0) {
-    contents.push({ kind: 'birth', incarnation: 1, ...identity, nonce, ...hard, entries } satisfies Birth)
+    contents.push({ kind: 'birth', incarnation: 1, ...identity, nonce, ...hard, entries } satisfies CreationRecord)
     return { first: 1, state }
   }
   state.incarnation += prng.below(9)
@@ -69,7 +69,7 @@ function begin(prng: Prng, contents: RecordContent[]): { readonly first: number;
     ...hard,
     lastIndex: entries.length,
     entries: entries.slice(0, held),
-  } satisfies Base
+  } satisfies BaseRecord
   contents.push(base)
   if (held < entries.length) contents.push({ kind: 'save', ...hard, from: held + 1, entries: entries.slice(held) })
   return { first: 2 + prng.below(1_000), state }

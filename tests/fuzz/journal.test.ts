@@ -7,7 +7,7 @@ import { RECORDS } from '../wire/samples.ts'
 import { mutate, type Prng } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { anyHistory, histories, type History, type Written } from './history.ts'
-import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
+import { INPUTS, FUZZ_TIMEOUT, rounds, same } from './rounds.ts'
 
 /** Adds a correct checksum, so that only field validation can detect the damage. */
 function withChecksum(bytes: Uint8Array): Uint8Array {
@@ -25,7 +25,7 @@ const RECORD: Fuzzed<RecordContent> = {
   decode: (bytes) => decodeRecord(7, bytes),
   encode: (content) => encodeRecord(7, content),
   head: 8,
-  dress: withChecksum,
+  fixUp: withChecksum,
   refusals: ['malformed', 'bad-field', 'unknown', 'version'],
 }
 
@@ -34,7 +34,7 @@ const TORN: Fuzzed<RecordContent> = {
   name: 'with its original checksum',
   seed: 32,
   share: 0.2,
-  dress: (bytes) => bytes,
+  fixUp: (bytes) => bytes,
   refusals: ['checksum'],
 }
 
@@ -109,7 +109,8 @@ function outcome({ damage, history, records }: Case): string {
   if (started.ok) checkRestart(records, started.value.records, started.value.state)
   if (damage === 'none' && result.ok) {
     const { incarnation, nonce, term, votedFor, commitIndex, entries } = result.value
-    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state)) throw new Error('replay gives a different state than was written')
+    if (!same({ incarnation, nonce, term, votedFor, commitIndex, entries }, history.state))
+      throw new Error('replay gives a different state than was written')
   }
   return actual
 }
@@ -139,7 +140,7 @@ describe('J4 W1: journal fuzzing', () => {
       if (format === RECORD) expect(outcomes.of('accepted')).toBeGreaterThan(times / 1_000)
       else expect(outcomes.of('checksum')).toBeGreaterThan(times * 0.9)
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -156,6 +157,6 @@ describe('J4 W1: journal fuzzing', () => {
       expect(outcomes.of('accepted')).toBeGreaterThan(JOURNALS / 10)
       expect(records).toBeGreaterThan(JOURNALS * 3)
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 })

@@ -5,10 +5,10 @@ import type { Prng } from './prng.ts'
 const ID = 'AbCdEfGhIjKlMnOpQrSt_-'
 const TURN = { urls: ['turn:turn.example.net:3478', 'stun:stun.example.net'], username: 'u', credential: 'c' }
 
-export type Kind = 'join' | 'signal-request' | 'signal' | 'tab' | 'joined' | 'ice'
+export type PayloadKind = 'join' | 'signal-request' | 'signal' | 'tab' | 'joined' | 'ice'
 
 /** Valid samples for each payload parser. */
-export const GOOD: Readonly<Record<Kind, readonly unknown[]>> = {
+export const GOOD: Readonly<Record<PayloadKind, readonly unknown[]>> = {
   join: [
     { room: ID, tab: ID, token: ID },
     { room: 'r'.repeat(22), tab: 'a7', token: ID },
@@ -69,7 +69,7 @@ export function anyOdd(prng: Prng): unknown {
 }
 
 /** Applies up to two changes, at any depth. */
-export function bent(good: unknown, prng: Prng): unknown {
+export function mutateValue(good: unknown, prng: Prng): unknown {
   let value = good
   for (let left = prng.below(3); left > 0; left--) value = mutateOnce(value, prng)
   return value

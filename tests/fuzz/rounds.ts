@@ -4,7 +4,7 @@ import { prng, type Prng } from './prng.ts'
 /** The number of inputs of each kind. `FUZZ=n` changes it, and `FUZZ_SEED=n` changes the inputs. */
 export const INPUTS = Number(process.env['FUZZ'] ?? 1_000_000)
 const SEED = Number(process.env['FUZZ_SEED'] ?? 0)
-export const PATIENCE = Math.max(600_000, INPUTS)
+export const FUZZ_TIMEOUT = Math.max(600_000, INPUTS)
 
 export class Outcomes {
   readonly #counts = new Map<string, number>()

@@ -1,6 +1,6 @@
 /** Fuzzes signaling: every payload is parsed or rejected, and no order of events leaks a room or a room slot. */
 import { describe, expect, test, vi } from 'vitest'
-import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/signaling/rooms.ts'
+import { join, leave, route, tabCount, type Rooms, type RoomSlot } from '../../server/signaling/rooms.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import {
   readIceServer,
@@ -12,12 +12,12 @@ import {
   readTabEvent,
   REFUSALS,
 } from '../../shared/signaling.ts'
-import { connect, joined, mint, start, using } from '../server/fixture.ts'
+import { connect, joined, randomToken, start, using } from '../server/fixture.ts'
 import { prng as prngOf, type Prng } from './prng.ts'
-import { anyOdd, bent, GOOD, type Kind } from './odd.ts'
-import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
+import { anyOdd, mutateValue, GOOD, type PayloadKind } from './odd.ts'
+import { INPUTS, FUZZ_TIMEOUT, rounds, same } from './rounds.ts'
 
-vi.setConfig({ testTimeout: PATIENCE })
+vi.setConfig({ testTimeout: FUZZ_TIMEOUT })
 
 const READERS = {
   join: readJoinRequest,
@@ -32,10 +32,10 @@ const READERS = {
   },
   joined: readJoined,
   ice: readIceServer,
-} satisfies Readonly<Record<Kind, (value: unknown) => unknown>>
+} satisfies Readonly<Record<PayloadKind, (value: unknown) => unknown>>
 
 describe('N5: signaling payload parsers', () => {
-  test.each(Object.keys(READERS) as Kind[])('a mutated %s payload is rejected, or parsed to a bounded and stable value', (name) => {
+  test.each(Object.keys(READERS) as PayloadKind[])('a mutated %s payload is rejected, or parsed to a bounded and stable value', (name) => {
     const read: (value: unknown) => unknown = READERS[name]
     const outcome = (value: unknown): string => {
       const first = read(value)
@@ -46,7 +46,7 @@ describe('N5: signaling payload parsers', () => {
       if (readRefusal(first) !== null) return REFUSALS.includes(readRefusal(first)!) ? 'a refusal' : 'no refusal of ours'
       return 'accepted'
     }
-    const outcomes = rounds(41, (INPUTS * 0.6) / 6, { make: (prng) => bent(prng.pick(GOOD[name]), prng), outcome })
+    const outcomes = rounds(41, (INPUTS * 0.6) / 6, { make: (prng) => mutateValue(prng.pick(GOOD[name]), prng), outcome })
     expect(outcomes.of('accepted')).toBeGreaterThan(INPUTS / 1_000)
     expect(outcomes.of('refused')).toBeGreaterThan(INPUTS / 1_000)
     expect(outcomes.of('no refusal of ours')).toBe(0)
@@ -64,7 +64,9 @@ function isBounded(value: unknown): boolean {
 const ROOM_LIMITS = { rooms: 3, roomTabs: 4 }
 const NAMES = ['a', 'b', 'c', 'd', 'e', 'f'] as const
 
-type Event = { readonly type: 'join'; readonly seat: Seat } | { readonly type: 'leave' | 'route'; readonly seat: Seat; readonly to: string }
+type Event =
+  | { readonly type: 'join'; readonly seat: RoomSlot }
+  | { readonly type: 'leave' | 'route'; readonly seat: RoomSlot; readonly to: string }
 
 function anyEvent(prng: Prng): Event {
   const [room, tab] = [prng.pick(NAMES), prng.pick(NAMES)]
@@ -88,7 +90,11 @@ function applyEvent(rooms: Rooms, event: Event): string {
   const before = tabCount(rooms)
   const occupant = rooms.get(seat.room)?.get(seat.tab) ?? null
   const result =
-    event.type === 'join' ? applyJoin(rooms, seat, occupant) : event.type === 'leave' ? applyLeave(rooms, seat, occupant) : applyRoute(rooms, seat, event.to)
+    event.type === 'join'
+      ? applyJoin(rooms, seat, occupant)
+      : event.type === 'leave'
+        ? applyLeave(rooms, seat, occupant)
+        : applyRoute(rooms, seat, event.to)
   const change = result === 'joined' ? 1 : result === 'left' ? -1 : 0
   if (tabCount(rooms) !== before + change) throw new Error(`${result}, yet ${tabCount(rooms)} after ${before}`)
   if (rooms.size > ROOM_LIMITS.rooms) throw new Error('a room too many')
@@ -96,15 +102,16 @@ function applyEvent(rooms: Rooms, event: Event): string {
   return result
 }
 
-function applyJoin(rooms: Rooms, seat: Seat, occupant: Seat | null): string {
+function applyJoin(rooms: Rooms, seat: RoomSlot, occupant: RoomSlot | null): string {
   const decision = join(rooms, seat, ROOM_LIMITS)
   if (decision.type === 'refused') return decision.refusal
   if (decision.replaced !== occupant || (occupant !== null && occupant.token !== seat.token)) throw new Error('took the place of another')
-  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room)) throw new Error('the peer list contains the joining tab or a tab of another room')
+  if (decision.others.some(({ tab, room }) => tab === seat.tab || room !== seat.room))
+    throw new Error('the peer list contains the joining tab or a tab of another room')
   return occupant === null ? 'joined' : 'replaced'
 }
 
-function applyLeave(rooms: Rooms, seat: Seat, occupant: Seat | null): string {
+function applyLeave(rooms: Rooms, seat: RoomSlot, occupant: RoomSlot | null): string {
   const left = leave(rooms, seat)
   if (occupant?.socket !== seat.socket) {
     if (left.length > 0) throw new Error('a socket that is not in the room removed a tab')
@@ -113,7 +120,7 @@ function applyLeave(rooms: Rooms, seat: Seat, occupant: Seat | null): string {
   return 'left'
 }
 
-function applyRoute(rooms: Rooms, seat: Seat, to: string): string {
+function applyRoute(rooms: Rooms, seat: RoomSlot, to: string): string {
   const found = route(rooms, seat, to)
   if (found !== null && (found.room !== seat.room || found.tab !== to)) throw new Error('routed to the wrong tab')
   return found === null ? 'nobody' : 'routed'
@@ -134,7 +141,7 @@ describe('N5: signaling server over real sockets', () => {
       const asked = Array.from({ length: PER_SOCKET }, () => {
         const known = random.pick(['join', 'signal-request'] as const)
         const event = random.below(4) > 0 ? (known === 'join' ? 'join' : 'signal') : random.pick(EVENTS)
-        return faulty.ask(event, bent(random.pick(GOOD[known]), random), ...(random.below(8) === 0 ? [anyOdd(random)] : []))
+        return faulty.ask(event, mutateValue(random.pick(GOOD[known]), random), ...(random.below(8) === 0 ? [anyOdd(random)] : []))
       })
       answers.push(...(await Promise.all(asked)).map(kindOf))
     }
@@ -144,7 +151,7 @@ describe('N5: signaling server over real sockets', () => {
 
     expect(await a.ask('signal', { to: 'b', bytes: new Uint8Array([1, 2, 3]) })).toEqual({ ok: true })
     expect(await b.until(([event]) => event === 'signal')).toEqual(['signal', { from: 'a', bytes: Buffer.from([1, 2, 3]) }])
-    expect(using(await joined(port, 'c', undefined, mint())).answer).toMatchObject({ ok: true })
+    expect(using(await joined(port, 'c', undefined, randomToken())).answer).toMatchObject({ ok: true })
   })
 })
 

@@ -17,7 +17,7 @@ import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
 import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, REPORT, SEEN, WATCH } from '../wire/samples.ts'
 import { mutate, type Prng } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
-import { INPUTS, PATIENCE, rounds } from './rounds.ts'
+import { INPUTS, FUZZ_TIMEOUT, rounds } from './rounds.ts'
 
 const LIMIT = 1024 * 1024
 
@@ -46,7 +46,8 @@ const FRAME: Fuzzed<Frame> = {
   // Drops the errors of rejected messages, which a round trip cannot reproduce.
   decode: (bytes) => {
     const frame = decodeFrame(bytes)
-    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== messageCount(bytes)) throw new Error('a message of the frame was skipped')
+    if (frame.ok && frame.value.messages.length + frame.value.refused.length !== messageCount(bytes))
+      throw new Error('a message of the frame was skipped')
     return frame.ok ? { ok: true, value: { ...frame.value, refused: [] } } : frame
   },
   encode: ({ cluster, messages }) => encodeFrame(cluster, messages),
@@ -198,7 +199,7 @@ describe('W1: decoder fuzzing', () => {
       expect(outcomes.of('accepted')).toBeGreaterThan(times / 1_000)
       if (times >= 50_000) expect(outcomes.missing(format.refusals)).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -220,7 +221,7 @@ describe('W1: decoder fuzzing', () => {
       expect(outcomes.of('accepted')).toBeGreaterThan(INPUTS / 1_000)
       expect(outcomes.of('refused')).toBeGreaterThan(INPUTS / 1_000)
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test('W1: unpack allocates no memory for a length header that exceeds the input', () => {

@@ -9,7 +9,7 @@ import { decodeReport, encodeReport, REPORT, type Report } from '../../shared/wi
 import type { Result } from '../../shared/wire/result.ts'
 import { walk } from '../support/cluster-walk.ts'
 import type { Prng } from './prng.ts'
-import { INPUTS, PATIENCE, rounds, same } from './rounds.ts'
+import { INPUTS, FUZZ_TIMEOUT, rounds, same } from './rounds.ts'
 import { any, anyFrame, anyHello, anyMessage } from './values.ts'
 
 /** The message types that nodes send when they never compact their logs. */
@@ -31,7 +31,7 @@ describe('W1 W2: round-trip fuzzing', () => {
       const outcomes = rounds(21, INPUTS * 0.6, { make: anyMessage, outcome })
       expect(outcomes.missing(MESSAGE_TYPES)).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -43,7 +43,7 @@ describe('W1 W2: round-trip fuzzing', () => {
       }
       expect(rounds(22, INPUTS * 0.1, { make: anyFrame, outcome }).of('arrived')).toBe(INPUTS * 0.1)
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -56,7 +56,7 @@ describe('W1 W2: round-trip fuzzing', () => {
       const outcomes = rounds(23, INPUTS * 0.15, { make: anyHello, outcome })
       expect(outcomes.missing(['looking', 'member'])).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -68,7 +68,7 @@ describe('W1 W2: round-trip fuzzing', () => {
       }
       expect(rounds(24, INPUTS * 0.15, { make: (prng) => any(REPORT, prng), outcome }).missing(['empty', 'of some'])).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -84,7 +84,7 @@ describe('W1 W2: round-trip fuzzing', () => {
       }
       expect(rounds(25, INPUTS * 0.05, { make, outcome }).missing(Object.keys(RECORDS))).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 
   test(
@@ -100,6 +100,6 @@ describe('W1 W2: round-trip fuzzing', () => {
       }
       expect(EXPECTED_TYPES.filter((type) => !counts.has(type))).toEqual([])
     },
-    PATIENCE,
+    FUZZ_TIMEOUT,
   )
 })

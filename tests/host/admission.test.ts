@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Admission } from '../../shared/host/admission.ts'
 import { Log } from '../../shared/raft/log.ts'
-import { start, NO_READS, NO_REST, type RaftNode } from '../../shared/raft/node.ts'
+import { start, NO_READS, NOT_IDLE, type RaftNode } from '../../shared/raft/node.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type { Command, Entry } from '../../shared/raft/types.ts'
 import { NOTHING_DURABLE, ROOMY } from '../support/settings.ts'
@@ -28,7 +28,7 @@ function leader(term: number, commands: readonly Command[] = []): RaftNode {
       stampedAt: 0,
       transfer: null,
       reads: NO_READS,
-      rest: NO_REST,
+      rest: NOT_IDLE,
       deadline: 2_000,
       graced: false,
     },
@@ -70,7 +70,9 @@ describe('C2: command admission on the leader', () => {
 
   test('does not append a command that is already in the log, applied or not', () => {
     const node = leader(1, [command('a', 3)])
-    const { inputs, refusals } = admission({ a: 2 }).admit(node, [proposal(command('a', 1), command('a', 2), command('a', 3), command('a', 4))])
+    const { inputs, refusals } = admission({ a: 2 }).admit(node, [
+      proposal(command('a', 1), command('a', 2), command('a', 3), command('a', 4)),
+    ])
     expect(admitted(inputs)).toEqual(['a.4'])
     expect(refusals).toEqual([])
   })

@@ -1,7 +1,7 @@
 /** A stub replica that has applied nothing and expires no session. */
-import type { Agreed } from '../../shared/host/proposals.ts'
+import type { AgreedState } from '../../shared/host/proposals.ts'
 
-export const NOTHING_AGREED: Agreed = {
+export const NOTHING_AGREED: AgreedState = {
   time: 0,
   lastSeq: () => 0,
   resultOf: () => null,

@@ -18,8 +18,8 @@ const SNAPSHOT: Snapshot = {
 }
 
 class Fixture {
-  readonly told: string[] = []
-  readonly kept: string[] = []
+  readonly results: string[] = []
+  readonly storeCalls: string[] = []
   lastSeq = 0
   isExpired = false
   lost: readonly number[] = []
@@ -27,11 +27,15 @@ class Fixture {
   state: Uint8Array | null = new Uint8Array(500)
   readonly proposals = new Proposals<string>(
     's',
-    { put: () => {}, settle: (session, seq) => this.kept.push(`${session} ${seq}`), drop: (session) => this.kept.push(`${session} gone`) },
+    {
+      put: () => {},
+      settle: (session, seq) => this.storeCalls.push(`${session} ${seq}`),
+      drop: (session) => this.storeCalls.push(`${session} gone`),
+    },
     Uint8Array.of(0),
-    ({ session, seq }, result) => this.told.push(`${session}.${seq} ${result}`),
+    ({ session, seq }, result) => this.results.push(`${session}.${seq} ${result}`),
   )
-  readonly applying: Applier
+  readonly applier: Applier
 
   constructor(snapshotAfter = 1_000) {
     const replica = {
@@ -51,11 +55,11 @@ class Fixture {
       snapshot: () => this.state,
       restore: (bytes: Uint8Array) => bytes.length > 0,
     } as unknown as HostedReplica<string> // The stub has every member that `Applier` uses.
-    this.applying = new Applier({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
+    this.applier = new Applier({ replica, proposals: this.proposals, clock: new MemoryClock(), snapshotAfter })
   }
 
   apply(count: number): void {
-    this.applying.apply(Array.from({ length: count }, (_, k) => drawnEntry(k + 1, 1)))
+    this.applier.apply(Array.from({ length: count }, (_, k) => drawnEntry(k + 1, 1)))
   }
 }
 
@@ -70,33 +74,33 @@ test('I1: takes a due snapshot once, at the applied index, and restarts the byte
   const fixture = new Fixture()
   const node = draw('A follower t1 1 |')
   fixture.apply(12)
-  expect(fixture.applying.snapshotDue(node)).toBe(null)
+  expect(fixture.applier.snapshotDue(node)).toBe(null)
   fixture.apply(2)
-  expect(fixture.applying.snapshotDue(node)).toEqual({ type: 'snapshot', index: 7, bytes: fixture.state })
-  expect(fixture.applying.snapshotDue(node)).toBe(null)
+  expect(fixture.applier.snapshotDue(node)).toEqual({ type: 'snapshot', index: 7, bytes: fixture.state })
+  expect(fixture.applier.snapshotDue(node)).toBe(null)
   fixture.apply(14)
-  expect(fixture.applying.snapshotDue({ ...node, snapshot: { ...SNAPSHOT, bytes: new Uint8Array(9_000) } })).toBe(null)
+  expect(fixture.applier.snapshotDue({ ...node, snapshot: { ...SNAPSHOT, bytes: new Uint8Array(9_000) } })).toBe(null)
   fixture.state = null
-  expect(fixture.applying.snapshotDue(node), 'of a machine that had to stop').toBe(null)
+  expect(fixture.applier.snapshotDue(node), 'of a machine that had to stop').toBe(null)
 })
 
 test('I1: restoring a snapshot restarts the byte count', () => {
   const fixture = new Fixture()
   fixture.apply(12)
-  fixture.applying.restore(SNAPSHOT)
+  fixture.applier.restore(SNAPSHOT)
   fixture.apply(12)
-  expect(fixture.applying.snapshotDue(draw('A follower t1 1 |'))).toBe(null)
+  expect(fixture.applier.snapshotDue(draw('A follower t1 1 |'))).toBe(null)
 })
 
 test('C7: restoring a snapshot settles the commands in it in order, and later commands stay pending', async () => {
   const fixture = new Fixture()
   const results = [1, 2, 3].map((byte) => fixture.proposals.submit(Uint8Array.of(byte), 0))
   fixture.lastSeq = 2
-  fixture.applying.restore(SNAPSHOT)
-  expect(fixture.told).toEqual(['s.1 result 1', 's.2 result 2'])
+  fixture.applier.restore(SNAPSHOT)
+  expect(fixture.results).toEqual(['s.1 result 1', 's.2 result 2'])
   expect(await Promise.all(results.slice(0, 2))).toEqual(['result 1', 'result 2'])
   expect(fixture.proposals.pending().map(({ seq }) => seq)).toEqual([3])
-  expect(fixture.kept.at(-1)).toBe('s 2')
+  expect(fixture.storeCalls.at(-1)).toBe('s 2')
 })
 
 test('C5: a taken-over command whose result the earlier page had acknowledged is settled without a result', () => {
@@ -108,10 +112,10 @@ test('C5: a taken-over command whose result the earlier page had acknowledged is
   )
   fixture.lastSeq = 2
   fixture.lost = [1]
-  fixture.applying.restore(SNAPSHOT)
-  expect(fixture.told).toEqual(['old.2 result 2'])
+  fixture.applier.restore(SNAPSHOT)
+  expect(fixture.results).toEqual(['old.2 result 2'])
   expect(fixture.proposals.count).toBe(0)
-  expect(fixture.kept.at(-1)).toBe('old gone')
+  expect(fixture.storeCalls.at(-1)).toBe('old gone')
 })
 
 test('C16: commands of an expired session are settled after an entry is applied or a snapshot is restored', () => {
@@ -119,13 +123,13 @@ test('C16: commands of an expired session are settled after an entry is applied 
     const fixture = new Fixture()
     void fixture.proposals.submit(Uint8Array.of(1), 0)
     fixture.isExpired = true
-    expect(fixture.told).toEqual([])
+    expect(fixture.results).toEqual([])
     return fixture
   }
   const [followed, restored] = [submitted(), submitted()]
   followed.apply(1)
-  restored.applying.restore(SNAPSHOT)
-  for (const { told, proposals } of [followed, restored]) expect([told, proposals.count]).toEqual([['s.1 decided 1'], 0])
+  restored.applier.restore(SNAPSHOT)
+  for (const { results: told, proposals } of [followed, restored]) expect([told, proposals.count]).toEqual([['s.1 decided 1'], 0])
 })
 
 test('C16: results in a snapshot are reported before the expired commands without one', () => {
@@ -133,13 +137,13 @@ test('C16: results in a snapshot are reported before the expired commands withou
   for (const byte of [1, 2]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
   fixture.lastSeq = 1
   fixture.isExpired = true
-  fixture.applying.restore(SNAPSHOT)
-  expect(fixture.told).toEqual(['s.1 result 1', 's.2 decided 2'])
+  fixture.applier.restore(SNAPSHOT)
+  expect(fixture.results).toEqual(['s.1 result 1', 's.2 decided 2'])
 })
 
 test('restoring an unreadable snapshot throws', () => {
   const fixture = new Fixture()
-  expect(() => fixture.applying.restore({ ...SNAPSHOT, bytes: new Uint8Array(0) })).toThrow('cannot be read')
+  expect(() => fixture.applier.restore({ ...SNAPSHOT, bytes: new Uint8Array(0) })).toThrow('cannot be read')
 })
 
 test('C7: applying a union settles the pending commands that it contains', () => {
@@ -147,8 +151,8 @@ test('C7: applying a union settles the pending commands that it contains', () =>
   for (const byte of [1, 2, 3]) void fixture.proposals.submit(Uint8Array.of(byte), 0)
   fixture.lastSeq = 2
   fixture.apply(1)
-  expect(fixture.told).toEqual([])
+  expect(fixture.results).toEqual([])
   fixture.isUnion = true
   fixture.apply(1)
-  expect([fixture.told, fixture.proposals.count]).toEqual([['s.1 result 1', 's.2 result 2'], 1])
+  expect([fixture.results, fixture.proposals.count]).toEqual([['s.1 result 1', 's.2 result 2'], 1])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { unneeded } from '../../shared/host/hosted-nodes.ts'
+import { removedNodes } from '../../shared/host/hosted-nodes.ts'
 import { AutopilotDriver } from '../../shared/host/autopilot-driver.ts'
 import { Routes } from '../../shared/host/routes.ts'
 import { newProgress } from '../../shared/raft/election.ts'
@@ -35,7 +35,7 @@ function advised(newest: number): unknown {
   routes.own({ node: 'B', incarnation: newest, nonce: 'n' })
   const driver = newDriver()
   const nodes = [{ node: 'B', incarnation: 2 }]
-  driver.hearFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
+  driver.handleFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
   return driver.advise(leader(), () => tabs, { level: 1 }, NOW)
 }
@@ -71,8 +71,8 @@ test('L13: leadership moves to the tab that edited last once edits have paused f
 
 test('K2: a new main node whose log does not contain its own admission yet does not count as removed', () => {
   const newcomer = draw('D follower t2  1 1 |', ['A', 'B', 'C'])
-  expect(unneeded(newcomer, 'D', ['D'])).toEqual([])
-  expect(unneeded(newcomer, 'E', ['E', 'D']), 'a node beside the main one').toEqual(['D'])
+  expect(removedNodes(newcomer, 'D', ['D'])).toEqual([])
+  expect(removedNodes(newcomer, 'E', ['E', 'D']), 'a node beside the main one').toEqual(['D'])
 })
 
 test.each([

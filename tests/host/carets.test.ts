@@ -4,26 +4,26 @@ import { LIMITS } from '../../shared/limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../../shared/wire/caret-frame.ts'
 import { encodeHello } from '../../shared/wire/hello.ts'
 import { HELLO } from '../wire/samples.ts'
-import { CLUSTER, OTHER, Scene, first } from './fixture.ts'
+import { CLUSTER, OTHER, HostFixture, first } from './fixture.ts'
 
 /** A host with a copy of the list, connected to these tabs. */
-function connectedTo(...tabs: readonly string[]): Scene {
-  const fixture = new Scene('n1')
-  for (const tab of tabs) fixture.meet(tab, CLUSTER, first(`node-${tab}`))
+function connectedTo(...tabs: readonly string[]): HostFixture {
+  const fixture = new HostFixture('n1')
+  for (const tab of tabs) fixture.connect(tab, CLUSTER, first(`node-${tab}`))
   return fixture
 }
 
 /** The carets that this tab has sent. */
-function sentCarets(fixture: Scene): readonly (Caret | null)[] {
+function sentCarets(fixture: HostFixture): readonly (Caret | null)[] {
   return fixture.sent.flatMap((frame) => {
     const read = decodeEditing(frame)
     return read.ok ? [read.value.caret] : []
   })
 }
 
-const receiveCaret = (fixture: Scene, tab: string, caret: Caret | null, cluster = CLUSTER): void =>
+const receiveCaret = (fixture: HostFixture, tab: string, caret: Caret | null, cluster = CLUSTER): void =>
   fixture.listener.message(tab, encodeEditing({ cluster, caret }))
-const remoteCarets = (fixture: Scene) => fixture.host.carets.all.map(({ tab, item, at }) => [tab, item, at])
+const remoteCarets = (fixture: HostFixture) => fixture.host.carets.all.map(({ tab, item, at }) => [tab, item, at])
 const inMilk = (at: number): Caret => ({ item: 's.1', at })
 
 test('V5: a hundred caret moves in a second send about ten frames, including the last position', async () => {
@@ -56,7 +56,7 @@ test('V5: an unmoved caret is resent only while the user types, and not when it 
 })
 
 test('V5: sends no caret frames to a tab with an older protocol', async () => {
-  const fixture = new Scene('n1')
+  const fixture = new HostFixture('n1')
   const older = { ...HELLO, tab: 'old', cluster: CLUSTER, protocol: { min: 1, max: 5 } }
   fixture.listener.up('old', encodeHello(older))
   fixture.host.carets.move(inMilk(4))

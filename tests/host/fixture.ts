@@ -48,7 +48,7 @@ function createdWith(
   return read.value
 }
 
-export class Scene {
+export class HostFixture {
   readonly clock = new MemoryClock()
   readonly applied: number[] = []
   readonly refused: string[] = []
@@ -108,16 +108,16 @@ export class Scene {
     for (const node of nodes) this.host.add(voter(node), JOURNAL)
   }
 
-  meet(tab: TabId, cluster: string | null, ...hosted: readonly HostedNode[]): void {
-    this.say(tab, { cluster, hosted })
+  connect(tab: TabId, cluster: string | null, ...hosted: readonly HostedNode[]): void {
+    this.sendHello(tab, { cluster, hosted })
   }
 
-  say(tab: TabId, fields: Pick<Hello, 'cluster' | 'hosted' | 'led'> & Partial<Pick<Hello, 'protocol'>>): void {
+  sendHello(tab: TabId, fields: Pick<Hello, 'cluster' | 'hosted' | 'led'> & Partial<Pick<Hello, 'protocol'>>): void {
     const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true }
     this.listener.up(tab, encodeHello({ protocol: PROTOCOL, levels: LEVELS, late: false, ...who, ...fields }))
   }
 
-  async hear(tab: TabId, message: Message, cluster = CLUSTER): Promise<void> {
+  async receive(tab: TabId, message: Message, cluster = CLUSTER): Promise<void> {
     this.listener.message(tab, encodeFrame(cluster, [message]))
     await this.pass(0)
   }

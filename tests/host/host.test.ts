@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeId } from '../../shared/host/ports.ts'
 import type { Message } from '../../shared/raft/messages.ts'
-import { CLUSTER, first, JOURNAL, OTHER, Scene, voter } from './fixture.ts'
+import { CLUSTER, first, JOURNAL, OTHER, HostFixture, voter } from './fixture.ts'
 
 const requestVote = (from: NodeId): Message => {
   return { type: 'RequestVote', from, to: 'n1', term: 9, preVote: false, reason: 'transfer', lastLogIndex: 9, lastLogTerm: 8 }
@@ -10,46 +10,46 @@ const requestVote = (from: NodeId): Message => {
 
 describe('K3: host message routing', () => {
   test('accepts a message from the tab that hosts its sender', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
-    await fixture.hear('t2', requestVote('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    await fixture.receive('t2', requestVote('n2'))
     expect(fixture.term).toBe(9)
   })
 
   test('drops a message from a tab that does not host its sender', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
-    fixture.meet('t3', CLUSTER, first('n3'))
-    await fixture.hear('t3', requestVote('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    fixture.connect('t3', CLUSTER, first('n3'))
+    await fixture.receive('t3', requestVote('n2'))
     expect(fixture.term).toBe(1)
     expect(fixture.host.traffic.counts).toMatchObject({ 'not its tab': 1 })
   })
 
   test('refuses a tab of another cluster and drops its messages', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', OTHER, first('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', OTHER, first('n2'))
     expect(fixture.refused).toEqual(['t2: another cluster'])
-    await fixture.hear('t2', requestVote('n2'), OTHER)
-    await fixture.hear('t2', requestVote('n2'))
+    await fixture.receive('t2', requestVote('n2'), OTHER)
+    await fixture.receive('t2', requestVote('n2'))
     expect(fixture.term).toBe(1)
   })
 
   test('stays connected to a tab of another cluster if both builds can merge clusters, but drops its messages', async () => {
-    const fixture = new Scene('n1')
+    const fixture = new HostFixture('n1')
     Object.assign(fixture.replica, { levels: { min: 1, max: 3 } })
-    fixture.meet('t2', CLUSTER, first('n2'))
-    fixture.say('t2', { cluster: OTHER, hosted: [first('n9')], led: true })
+    fixture.connect('t2', CLUSTER, first('n2'))
+    fixture.sendHello('t2', { cluster: OTHER, hosted: [first('n9')], led: true })
     expect([fixture.refused, fixture.host.routes.tabOf('n2'), fixture.host.routes.peer('t2')?.hello.led]).toEqual([[], null, true])
-    await fixture.hear('t2', requestVote('n9'), OTHER)
+    await fixture.receive('t2', requestVote('n9'), OTHER)
     expect(fixture.term).toBe(1)
-    fixture.say('t3', { cluster: OTHER, hosted: [first('n8')] })
+    fixture.sendHello('t3', { cluster: OTHER, hosted: [first('n8')] })
     expect(fixture.refused).toEqual(['t3: another cluster'])
   })
 
   test('drops a frame that names another cluster, even from a tab of the same cluster', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
-    await fixture.hear('t2', requestVote('n2'), OTHER)
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    await fixture.receive('t2', requestVote('n2'), OTHER)
     expect(fixture.term).toBe(1)
     expect(fixture.host.traffic.counts).toMatchObject({ 'another cluster': 1 })
   })
@@ -71,19 +71,19 @@ describe('E26: a tab that loses its signaling connection', () => {
   }
 
   test("a follower suspects its leader, but does not forget it, when the leader's tab loses signaling", async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
-    await fixture.hear('t2', heartbeat('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    await fixture.receive('t2', heartbeat('n2'))
     fixture.listener.left('t2')
     await fixture.pass(0)
     expect(fixture.host.main?.role).toMatchObject({ name: 'follower', leader: 'n2', reason: 'leader-gone' })
   })
 
   test("a follower does not suspect its leader when the leader's former tab loses signaling", async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
-    fixture.meet('t3', CLUSTER, first('n2', { incarnation: 2 }))
-    await fixture.hear('t3', heartbeat('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    fixture.connect('t3', CLUSTER, first('n2', { incarnation: 2 }))
+    await fixture.receive('t3', heartbeat('n2'))
     fixture.listener.left('t2')
     await fixture.pass(0)
     expect(fixture.host.main?.role).toMatchObject({ name: 'follower', leader: 'n2', reason: 'timeout' })
@@ -95,41 +95,41 @@ describe('K3: cloned profiles', () => {
     ['an older start of a node that runs here', first('n1', { incarnation: 1, nonce: 'theirs' })],
     ['an older start of a node that runs elsewhere', first('n2', { incarnation: 1 })],
   ])('refuses a tab that hosts %s, after a grace period', async (_, copy) => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2', { incarnation: 2 }))
-    fixture.meet('t3', CLUSTER, copy)
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2', { incarnation: 2 }))
+    fixture.connect('t3', CLUSTER, copy)
     expect(fixture.refused).toEqual([])
     await fixture.pass(3_000)
     expect(fixture.refused).toEqual(['t3: copied'])
   })
 
   test('refuses a cloned profile even after the original has disconnected', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2', { incarnation: 2 }))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2', { incarnation: 2 }))
     fixture.listener.down('t2')
-    fixture.meet('t3', CLUSTER, first('n2', { incarnation: 1 }))
+    fixture.connect('t3', CLUSTER, first('n2', { incarnation: 1 }))
     await fixture.pass(3_000)
     expect(fixture.refused).toEqual(['t3: copied'])
   })
 
   test('refuses an already connected clone when another tab reveals a newer incarnation (simulator)', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2', { incarnation: 1 }))
-    fixture.meet('t3', CLUSTER, first('n2', { incarnation: 2 }))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2', { incarnation: 1 }))
+    fixture.connect('t3', CLUSTER, first('n2', { incarnation: 2 }))
     await fixture.pass(3_000)
     expect(fixture.refused).toEqual(['t2: copied'])
   })
 
   test('refuses an already connected clone when the same node starts locally', async () => {
-    const fixture = new Scene()
-    fixture.meet('t2', CLUSTER, first('n1', { incarnation: 1, nonce: 'theirs' }))
+    const fixture = new HostFixture()
+    fixture.connect('t2', CLUSTER, first('n1', { incarnation: 1, nonce: 'theirs' }))
     fixture.host.add(voter('n1'), JOURNAL)
     await fixture.pass(3_000)
     expect(fixture.refused).toEqual(['t2: copied'])
   })
 
   test('stops its nodes when a peer refuses this tab as a clone', () => {
-    const fixture = new Scene('n1')
+    const fixture = new HostFixture('n1')
     fixture.listener.refused('t2', 'copied')
     expect(fixture.stopped).toEqual(['n1: copied'])
   })
@@ -137,7 +137,7 @@ describe('K3: cloned profiles', () => {
 
 describe('K5: several nodes in one tab', () => {
   test("nodes of one tab exchange messages, and only the main node's log is applied", async () => {
-    const fixture = new Scene('n1', 'n3')
+    const fixture = new HostFixture('n1', 'n3')
     await fixture.pass(3_000)
     expect(fixture.host.hosted.some(({ role }) => role.name === 'leader')).toBe(true)
     expect(fixture.applied.length).toBeGreaterThan(1)
@@ -145,18 +145,18 @@ describe('K5: several nodes in one tab', () => {
   })
 
   test('leave() stops all nodes, and later messages do not restart them', async () => {
-    const fixture = new Scene('n1')
-    fixture.meet('t2', CLUSTER, first('n2'))
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
     fixture.host.leave()
     expect(fixture.stopped).toEqual(['n1: left'])
-    await fixture.hear('t2', requestVote('n2'))
+    await fixture.receive('t2', requestVote('n2'))
     expect(fixture.host.hosted).toEqual([])
   })
 })
 
 describe('a stopped replica', () => {
   test("C11: a checksum mismatch stops the main node, but not the tab's other nodes", async () => {
-    const fixture = new Scene('n1', 'n2')
+    const fixture = new HostFixture('n1', 'n2')
     await fixture.pass(0)
     fixture.replica.stop = { type: 'checksum', index: 1 }
     await fixture.pass(400)

@@ -37,19 +37,19 @@ class Tab {
     )
   }
 
-  hear(tab: string, activity: Hello['activity']): this {
+  receiveHello(tab: string, activity: Hello['activity']): this {
     const before = this.routes.peer(tab)?.hello
     const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true, cluster: null, hosted: [], late: false }
     this.routes.hello(tab, { protocol: LEVELS, levels: LEVELS, ...who, activity }, 0)
-    this.resting.hear(before, (this.routes.peer(tab) as PeerTab).hello)
+    this.resting.handleHello(before, (this.routes.peer(tab) as PeerTab).hello)
     return this
   }
 
   /** Simulates a step of the node. Returns true if the cluster should go idle. */
-  turn(changes: Partial<RaftNode> = {}): boolean {
+  step(changes: Partial<RaftNode> = {}): boolean {
     const before = this.node
     this.node = { ...before, ...changes }
-    return this.resting.hasTurned(before, this.node)
+    return this.resting.afterStep(before, this.node)
   }
 
   get done(): readonly string[] {
@@ -72,50 +72,50 @@ test('K8: a tab reports idle after ten seconds without use, and active immediate
 })
 
 test('K8: a leader enters idle mode after ten seconds with no user activity in any tab and no log or term change', async () => {
-  const tab = new Tab('A leader t1 |').hear('t2', 'active')
+  const tab = new Tab('A leader t1 |').receiveHello('t2', 'active')
   await tab.clock.pass(AFTER)
-  expect(tab.turn()).toBe(false)
-  tab.hear('t2', 'idle').hear('old', undefined)
-  expect(tab.turn()).toBe(true)
-  expect(tab.turn()).toBe(false)
-  expect(new Tab('B follower t1 |').turn()).toBe(false)
+  expect(tab.step()).toBe(false)
+  tab.receiveHello('t2', 'idle').receiveHello('old', undefined)
+  expect(tab.step()).toBe(true)
+  expect(tab.step()).toBe(false)
+  expect(new Tab('B follower t1 |').step()).toBe(false)
   const busy = new Tab('A leader t1 |')
   await busy.clock.pass(AFTER - 1)
-  busy.turn({ currentTerm: 2 })
+  busy.step({ currentTerm: 2 })
   await busy.clock.pass(AFTER - 1)
-  expect(busy.turn()).toBe(false)
+  expect(busy.step()).toBe(false)
   await busy.clock.pass(1)
-  expect(busy.turn()).toBe(true)
+  expect(busy.step()).toBe(true)
 })
 
 test('K8: a tab leaves idle mode when a peer becomes active or leaves idle mode', async () => {
-  const tab = new Tab('B follower t1 |').hear('t2', 'idle').hear('t3', 'resting')
+  const tab = new Tab('B follower t1 |').receiveHello('t2', 'idle').receiveHello('t3', 'resting')
   await tab.clock.pass(AFTER)
-  tab.turn({ rests: true })
+  tab.step({ rests: true })
   expect(tab.done).toEqual(['says idle', 'says resting', 'rests with t3'])
-  tab.hear('t2', 'resting')
+  tab.receiveHello('t2', 'resting')
   expect(tab.done).toEqual(['rests with t2,t3'])
-  tab.hear('t3', 'idle')
+  tab.receiveHello('t3', 'idle')
   expect(tab.done).toEqual(['rouses', 'rests with t2'])
-  tab.hear('t2', 'active')
+  tab.receiveHello('t2', 'active')
   expect(tab.done).toEqual(['rouses', 'rests with '])
 })
 
 test('K8: an active tab wakes its node at once if an idle announcement crossed its activity', () => {
   const tab = new Tab('B follower t1 |')
-  tab.turn({ rests: true })
+  tab.step({ rests: true })
   expect([tab.resting.activity, ...tab.done]).toEqual(['active', 'rouses'])
 })
 
 test('K8 E30: a node that has been leaderless for ten seconds returns to idle mode after waking, and wakes when a new tab connects', async () => {
   const tab = new Tab('B follower t1 |')
   await tab.clock.pass(AFTER)
-  expect([tab.turn(), tab.turn({ rests: true }), ...tab.done]).toEqual([true, false, 'says idle', 'says resting'])
+  expect([tab.step(), tab.step({ rests: true }), ...tab.done]).toEqual([true, false, 'says idle', 'says resting'])
   await tab.clock.pass(20_000)
-  expect(tab.turn({ rests: false })).toBe(true)
-  tab.turn({ rests: true })
+  expect(tab.step({ rests: false })).toBe(true)
+  tab.step({ rests: true })
   tab.did.length = 0
-  tab.hear('t2', 'idle')
+  tab.receiveHello('t2', 'idle')
   expect(tab.done).toEqual(['rouses'])
 })
 
@@ -125,9 +125,9 @@ test('K8: periodic timers slow down in idle mode, and resume their interval as s
   const calls: number[] = []
   const end = ticks.every(250, () => calls.push(clock.now()))
   await clock.pass(500)
-  ticks.rest(true)
+  ticks.setIdle(true)
   await clock.pass(12_250)
-  ticks.rest(false)
+  ticks.setIdle(false)
   await clock.pass(500)
   end()
   await clock.pass(10_000)

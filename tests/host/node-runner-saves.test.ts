@@ -70,7 +70,7 @@ class Fixture {
     return this.writes.map(({ what }) => what)
   }
 
-  async hear(...messages: readonly Message[]): Promise<void> {
+  async receive(...messages: readonly Message[]): Promise<void> {
     this.runner.deliver(messages.map((message) => ({ type: 'message', message })))
     await this.pass(0)
   }
@@ -112,7 +112,7 @@ const appendEntries = (index: number, leaderCommit: number): Message => {
 describe('J2: saves', () => {
   test('holds back dependent messages and reports nothing as durable until the journal completes a save', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     await fixture.pass(5_000)
     expect(fixture.written).toEqual(['2 save'])
     expect(fixture.sent).toEqual([])
@@ -124,7 +124,7 @@ describe('J2: saves', () => {
 
   test('retries an aborted save once, under the same record number', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     await fixture.end(ABORTED)
     expect(fixture.written).toEqual(['2 save', '2 save'])
     expect(fixture.sent).toEqual([])
@@ -135,7 +135,7 @@ describe('J2: saves', () => {
 
   test('stops the node when a save aborts twice, and never sends the messages that waited for it', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     await fixture.end(ABORTED)
     await fixture.end(ABORTED)
     expect(fixture.stopped).toEqual([{ why: 'storage', error: ABORTED.error }])
@@ -146,11 +146,11 @@ describe('J2: saves', () => {
 
   test.each(['full', 'lost'] as const)('J8: retries a save that fails with "%s", and then saves later changes in order', async (type) => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     for (let k = 0; k < 3; k++) {
       await fixture.end({ ok: false, error: { type } })
       expect(fixture.waits).toEqual(Array(k + 1).fill(type))
-      await fixture.hear(appendEntries(2 + k, 1))
+      await fixture.receive(appendEntries(2 + k, 1))
       await fixture.pass(1_500)
     }
     expect(fixture.written).toEqual(['2 save', '2 save', '2 save', '2 save'])
@@ -166,7 +166,7 @@ describe('J2: saves', () => {
 
   test("J1: stops the node at once when a save's record number collides with another host's", async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     await fixture.end(COLLISION)
     expect(fixture.written.length).toBe(1)
     expect(fixture.stopped).toEqual([{ why: 'storage', error: COLLISION.error }])
@@ -175,8 +175,8 @@ describe('J2: saves', () => {
 
   test('S3: a completed save releases the messages that waited for it, but not those of the next save', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
-    await fixture.hear(appendEntries(2, 1))
+    await fixture.receive(requestVote('n2', 2))
+    await fixture.receive(appendEntries(2, 1))
     expect(fixture.written.length, 'one save is in flight').toBe(1)
     await fixture.end(OK)
     expect(fixture.sent).toEqual(['RequestVoteReply t2 to n2'])
@@ -187,8 +187,8 @@ describe('J2: saves', () => {
 
   test('S3: drops a message that waited for a save if its term has ended', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
-    await fixture.hear(requestVote('n3', 3))
+    await fixture.receive(requestVote('n2', 2))
+    await fixture.receive(requestVote('n3', 3))
     await fixture.end(OK)
     expect(fixture.sent).toEqual([])
     await fixture.end(OK)
@@ -199,10 +199,10 @@ describe('J2: saves', () => {
 describe('S11: commit hints', () => {
   test('does not write a commit hint while a save is in flight', async () => {
     const fixture = new Fixture()
-    await fixture.hear(appendEntries(2, 1))
+    await fixture.receive(appendEntries(2, 1))
     await fixture.end(OK)
-    await fixture.hear(appendEntries(3, 2))
-    await fixture.hear({ ...appendEntries(3, 3), entries: [], prevLogIndex: 3 } as Message)
+    await fixture.receive(appendEntries(3, 2))
+    await fixture.receive({ ...appendEntries(3, 3), entries: [], prevLogIndex: 3 } as Message)
     expect(fixture.runner.node.commitIndex).toBe(3)
     await fixture.pass(5_000)
     expect(fixture.written).toEqual(['2 save', '3 save'])
@@ -210,24 +210,24 @@ describe('S11: commit hints', () => {
 
   test('writes a commit hint at once when the tab closes', async () => {
     const fixture = new Fixture()
-    await fixture.hear(appendEntries(2, 1))
+    await fixture.receive(appendEntries(2, 1))
     await fixture.end(OK)
-    await fixture.hear({ ...appendEntries(3, 2), entries: [] } as Message)
+    await fixture.receive({ ...appendEntries(3, 2), entries: [] } as Message)
     fixture.runner.stop({ why: 'left' })
     expect(fixture.written).toEqual(['2 save', '3 hint'])
   })
 
   test('writes a commit hint soon after the first commit, and then at most once a second', async () => {
     const fixture = new Fixture()
-    const commit = (index: number): Promise<void> => fixture.hear({ ...appendEntries(index + 1, index), entries: [] } as Message)
-    await fixture.hear(appendEntries(2, 1))
+    const commit = (index: number): Promise<void> => fixture.receive({ ...appendEntries(index + 1, index), entries: [] } as Message)
+    await fixture.receive(appendEntries(2, 1))
     await fixture.end(OK)
     await commit(2)
     await fixture.pass(100)
     expect(fixture.written).toEqual(['2 save', '3 hint'])
     await fixture.end(OK)
     for (let index = 3; index < 10; index++) {
-      await fixture.hear(appendEntries(index, index - 1))
+      await fixture.receive(appendEntries(index, index - 1))
       await fixture.end(OK)
       await commit(index)
       await fixture.pass(100)
@@ -239,8 +239,8 @@ describe('S11: commit hints', () => {
 
   test('writes a commit hint after the save that was in flight when the commit index advanced', async () => {
     const fixture = new Fixture()
-    await fixture.hear(appendEntries(2, 1))
-    await fixture.hear({ ...appendEntries(3, 2), entries: [] } as Message)
+    await fixture.receive(appendEntries(2, 1))
+    await fixture.receive({ ...appendEntries(3, 2), entries: [] } as Message)
     await fixture.pass(5_000)
     expect(fixture.runner.node.commitIndex).toBe(2)
     expect(fixture.written).toEqual(['2 save'])
@@ -251,9 +251,9 @@ describe('S11: commit hints', () => {
 
   test("stops the node when a commit hint's record number collides", async () => {
     const fixture = new Fixture()
-    await fixture.hear(appendEntries(2, 1))
+    await fixture.receive(appendEntries(2, 1))
     await fixture.end(OK)
-    await fixture.hear({ ...appendEntries(3, 2), entries: [] } as Message)
+    await fixture.receive({ ...appendEntries(3, 2), entries: [] } as Message)
     await fixture.pass(1_500)
     expect(fixture.written).toEqual(['2 save', '3 hint'])
     await fixture.end(COLLISION)
@@ -269,17 +269,17 @@ describe('a stopped node', () => {
     await fixture.pass(0)
     expect(fixture.stopped).toMatchObject([{ why: 'broken' }])
     const { node } = fixture.runner
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     expect(fixture.runner.node).toBe(node)
   })
 
   test('K5: a node stopped by its closing tab takes no steps, saves nothing and sends nothing', async () => {
     const fixture = new Fixture()
-    await fixture.hear(requestVote('n2', 2))
+    await fixture.receive(requestVote('n2', 2))
     const { node } = fixture.runner
     fixture.runner.stop({ why: 'left' })
     await fixture.end(OK)
-    await fixture.hear(requestVote('n3', 3))
+    await fixture.receive(requestVote('n3', 3))
     await fixture.pass(1_000_000)
     expect(fixture.runner.node).toBe(node)
     expect(fixture.sent).toEqual([])

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { Reads } from '../../shared/host/reads.ts'
-import type { Asker } from '../../shared/host/reads.ts'
+import type { ReadingNode } from '../../shared/host/reads.ts'
 import { TIMES } from '../../shared/limits.ts'
 import { draw } from '../support/cluster-diagram.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
-class Fixture implements Asker {
+class Fixture implements ReadingNode {
   readonly clock = new MemoryClock()
   readonly asked: number[][] = []
   incarnation = 1
@@ -29,7 +29,7 @@ class Fixture implements Asker {
   }
 
   async answered(id: number, index: number): Promise<readonly string[]> {
-    this.reads.hear({ answer: [{ id, index }], unanswered: [] })
+    this.reads.handleOutput({ answer: [{ id, index }], unanswered: [] })
     await Promise.resolve()
     return this.seen
   }
@@ -68,9 +68,9 @@ describe('Reads', () => {
     expect(fixture.asked.length).toBe(1)
     await fixture.clock.pass(1)
     expect(fixture.asked.length).toBe(2)
-    fixture.reads.again()
+    fixture.reads.resend()
     expect(fixture.follow('L').asked.length).toBe(3)
-    fixture.reads.hear({ answer: [], unanswered: [FIRST, 99] })
+    fixture.reads.handleOutput({ answer: [], unanswered: [FIRST, 99] })
     expect(fixture.follow('L').asked.length).toBe(3)
     await fixture.clock.pass(TIMES.heartbeat)
     expect(fixture.asked.length).toBe(4)

@@ -40,7 +40,7 @@ describe('K3: Routes', () => {
       { ...leaving, to, append: { ...asked, to, pace: 300, quiet: false } },
       { type: 'TimeoutNow', from: 'x', to, term: 1 },
     ]
-    const sent = routes.envelop([...messagesTo('a'), ...messagesTo('b')])
+    const sent = routes.groupByTab([...messagesTo('a'), ...messagesTo('b')])
     expect(sent.get('t1')).toEqual(messagesTo('a'))
     const [, , ...others] = messagesTo('b')
     expect(sent.get('old4')).toStrictEqual([{ ...asked, to: 'b', pace: 300, quiet: true }, { ...answer, to: 'b', pace: 300 }, ...others])

@@ -7,7 +7,7 @@ import { LIMITS, PROTOCOL } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import { decodeBorrow, encodeLend, type Lend } from '../../shared/wire/state-transfer.ts'
 import { encodeReport } from '../../shared/wire/report.ts'
-import { CLUSTER, first, JOURNAL, newcomer, OTHER, Scene } from './fixture.ts'
+import { CLUSTER, first, JOURNAL, newcomer, OTHER, HostFixture } from './fixture.ts'
 
 const VOTER = { node: 'v', machine: 'm', levels: { min: 1, max: 1 }, votes: true }
 const COVERED = { term: 3, time: 0, configuration: { index: 1, configuration: { voters: [VOTER], learners: [] } } }
@@ -17,7 +17,7 @@ const FOR_DISPLAY = { min: 1, max: 6 }
 
 /** A tab whose node was never admitted, with peers that the test controls. */
 class Borrower {
-  readonly fixture = new Scene()
+  readonly fixture = new HostFixture()
 
   constructor() {
     this.fixture.replica.restore = () => true
@@ -26,36 +26,36 @@ class Borrower {
 
   static async waiting(): Promise<Borrower> {
     const borrower = new Borrower()
-    borrower.asks()
+    borrower.tick()
     await borrower.fixture.pass(1_000)
     return borrower
   }
 
-  meets(tab: string, commitIndex: number, protocol: Readonly<Record<'min' | 'max', number>> = PROTOCOL): this {
-    this.fixture.say(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
-    return this.hears(tab, commitIndex)
+  connect(tab: string, commitIndex: number, protocol: Readonly<Record<'min' | 'max', number>> = PROTOCOL): this {
+    this.fixture.sendHello(tab, { cluster: CLUSTER, hosted: [first(`node-${tab}`)], protocol })
+    return this.receiveReport(tab, commitIndex)
   }
 
-  hears(tab: string, commitIndex: number): this {
+  receiveReport(tab: string, commitIndex: number): this {
     const nodes = [{ node: `node-${tab}`, role: 'follower' as const, term: 1, leader: null, logLength: commitIndex, commitIndex }]
     this.fixture.listener.message(tab, encodeReport({ cluster: CLUSTER, nodes }))
     return this
   }
 
-  asks() {
+  tick() {
     const before = this.fixture.sent.length
-    this.fixture.host.borrowing.look()
-    return this.asked(before)
+    this.fixture.host.stateFetcher.tick()
+    return this.requestsSince(before)
   }
 
-  asked(since: number) {
+  requestsSince(since: number) {
     return this.fixture.sent.slice(since).flatMap((frame) => {
       const read = decodeBorrow(frame)
       return read.ok ? [{ index: read.value.index, offset: read.value.offset, isForDisplay: read.value.isForDisplay }] : []
     })
   }
 
-  async isLent(tab: string, index: number, state: Uint8Array, more: Partial<Lend> = {}): Promise<void> {
+  async receiveState(tab: string, index: number, state: Uint8Array, more: Partial<Lend> = {}): Promise<void> {
     const lend = { cluster: CLUSTER, index, size: state.length, hash: hashOf(state), offset: 0, bytes: state, voters: [], covered: COVERED }
     this.fixture.listener.message(tab, encodeLend({ ...lend, ...more }))
     await this.fixture.pass(0)
@@ -75,53 +75,53 @@ class Borrower {
 const NEWEST = { index: 0, offset: 0, isForDisplay: false }
 
 test('fetches from the peer with the newest state after one leaderless second, and again when a newer state is reported', async () => {
-  const borrower = new Borrower().meets('old', 4).meets('new', 9)
-  expect(borrower.asks()).toEqual([])
+  const borrower = new Borrower().connect('old', 4).connect('new', 9)
+  expect(borrower.tick()).toEqual([])
   await borrower.fixture.pass(1_000)
-  expect(borrower.asks()).toEqual([NEWEST])
-  await borrower.isLent('old', 4, STATE)
+  expect(borrower.tick()).toEqual([NEWEST])
+  await borrower.receiveState('old', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 0, bytes: null })
-  await borrower.isLent('new', 9, STATE)
+  await borrower.receiveState('new', 9, STATE)
   expect(borrower.has).toEqual({ last: 9, commitIndex: 9, currentTerm: 3, bytes: STATE })
 
   await borrower.fixture.pass(1_000)
-  expect(borrower.asks()).toEqual([])
-  borrower.hears('old', 12)
-  expect(borrower.asks()).toEqual([NEWEST])
-  await borrower.isLent('old', 12, STATE)
+  expect(borrower.tick()).toEqual([])
+  borrower.receiveReport('old', 12)
+  expect(borrower.tick()).toEqual([NEWEST])
+  await borrower.receiveState('old', 12, STATE)
   expect(borrower.has).toMatchObject({ last: 12 })
 })
 
 test('a fetched state never replaces a newer one', async () => {
-  const borrower = (await Borrower.waiting()).meets('b', 9)
-  borrower.asks()
-  await borrower.isLent('b', 9, STATE)
+  const borrower = (await Borrower.waiting()).connect('b', 9)
+  borrower.tick()
+  await borrower.receiveState('b', 9, STATE)
   await borrower.fixture.pass(1_000)
-  borrower.hears('b', 12).asks()
-  await borrower.isLent('b', 5, STATE)
+  borrower.receiveReport('b', 12).tick()
+  await borrower.receiveState('b', 5, STATE)
   expect(borrower.has).toMatchObject({ last: 9, commitIndex: 9 })
 })
 
 test('a member does not fetch state, even without a leader', async () => {
-  const member = new Scene('n1')
-  member.meet('t2', CLUSTER, first('n2'))
+  const member = new HostFixture('n1')
+  member.connect('t2', CLUSTER, first('n2'))
   const nodes = [{ node: 'n2', role: 'follower' as const, term: 1, leader: null, logLength: 9, commitIndex: 9 }]
   member.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes }))
   for (let k = 0; k < 8; k++) {
-    member.host.borrowing.look()
+    member.host.stateFetcher.tick()
     await member.pass(250)
   }
   expect(member.sent.filter((frame) => decodeBorrow(frame).ok)).toEqual([])
 })
 
 test('fetches a large state in chunks, one request at a time', async () => {
-  const borrower = (await Borrower.waiting()).meets('b', 5)
+  const borrower = (await Borrower.waiting()).connect('b', 5)
   const state = new Uint8Array(LIMITS.chunkBytes + 10).fill(7)
-  borrower.asks()
+  borrower.tick()
   const before = borrower.fixture.sent.length
-  await borrower.isLent('b', 5, state, { bytes: state.subarray(0, LIMITS.chunkBytes) })
-  expect(borrower.asked(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes, isForDisplay: false }])
-  await borrower.isLent('b', 5, state, { offset: LIMITS.chunkBytes, bytes: state.subarray(LIMITS.chunkBytes) })
+  await borrower.receiveState('b', 5, state, { bytes: state.subarray(0, LIMITS.chunkBytes) })
+  expect(borrower.requestsSince(before)).toEqual([{ index: 5, offset: LIMITS.chunkBytes, isForDisplay: false }])
+  await borrower.receiveState('b', 5, state, { offset: LIMITS.chunkBytes, bytes: state.subarray(LIMITS.chunkBytes) })
   expect(Buffer.from(borrower.has.bytes!).equals(state)).toBe(true)
 })
 
@@ -131,39 +131,39 @@ test.each([
   ['an empty chunk', { bytes: new Uint8Array(0) }, 'lent: out of order'],
   ['another cluster', { cluster: OTHER }, 'lent: another cluster'],
 ] as const)('rejects and counts a lend frame with %s, and asks the next peer', async (_, wrong, why) => {
-  const borrower = (await Borrower.waiting()).meets('bad', 9).meets('good', 4)
-  borrower.asks()
-  await borrower.isLent('bad', 9, STATE, wrong)
+  const borrower = (await Borrower.waiting()).connect('bad', 9).connect('good', 4)
+  borrower.tick()
+  await borrower.receiveState('bad', 9, STATE, wrong)
   expect(borrower.counts[why]).toBe(1)
-  expect(borrower.asks()).toHaveLength(1)
-  await borrower.isLent('good', 4, STATE)
+  expect(borrower.tick()).toHaveLength(1)
+  await borrower.receiveState('good', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
 })
 
 test('asks the next peer after a malformed frame or a timeout', async () => {
-  const borrower = (await Borrower.waiting()).meets('odd', 8).meets('silent', 7).meets('good', 4)
-  borrower.asks()
+  const borrower = (await Borrower.waiting()).connect('odd', 8).connect('silent', 7).connect('good', 4)
+  borrower.tick()
   borrower.fixture.listener.message('odd', Uint8Array.of(3, 0xc1))
-  borrower.asks()
-  expect(borrower.asks()).toEqual([])
+  borrower.tick()
+  expect(borrower.tick()).toEqual([])
   await borrower.fixture.pass(2_000)
-  expect(borrower.asks()).toHaveLength(1)
-  await borrower.isLent('good', 4, STATE)
+  expect(borrower.tick()).toHaveLength(1)
+  await borrower.receiveState('good', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
   expect(borrower.counts).toMatchObject({ 'lent: malformed': 1, 'lent: no answer': 1 })
 })
 
 test('fetches from a protocol 6 tab only if no newer build has the list, and displays that state without storing it', async () => {
-  const borrower = (await Borrower.waiting()).meets('released', 9, FOR_DISPLAY)
-  expect(borrower.asks()).toEqual([{ ...NEWEST, isForDisplay: true }])
-  await borrower.isLent('released', 9, STATE, { covered: null })
-  expect(borrower.fixture.host.borrowing.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
+  const borrower = (await Borrower.waiting()).connect('released', 9, FOR_DISPLAY)
+  expect(borrower.tick()).toEqual([{ ...NEWEST, isForDisplay: true }])
+  await borrower.receiveState('released', 9, STATE, { covered: null })
+  expect(borrower.fixture.host.stateFetcher.lent).toEqual({ index: 9, from: 'released', bytes: STATE })
   expect(borrower.has).toMatchObject({ last: 0, bytes: null })
   await borrower.fixture.pass(1_000)
-  borrower.hears('released', 12).meets('today', 4)
-  expect(borrower.asks()).toEqual([NEWEST])
-  await borrower.isLent('today', 4, STATE)
+  borrower.receiveReport('released', 12).connect('today', 4)
+  expect(borrower.tick()).toEqual([NEWEST])
+  await borrower.receiveState('today', 4, STATE)
   expect(borrower.has).toMatchObject({ last: 4 })
   await borrower.fixture.pass(1_000)
-  expect(borrower.asks()).toEqual([])
+  expect(borrower.tick()).toEqual([])
 })

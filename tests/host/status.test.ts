@@ -5,13 +5,13 @@ import type { Status } from '../../shared/host/status.ts'
 import type { AppendEntries, AppendResult, Message } from '../../shared/raft/messages.ts'
 import type { NodeId, Term } from '../../shared/raft/types.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
-import { CLUSTER, first, Scene } from './fixture.ts'
+import { CLUSTER, first, HostFixture } from './fixture.ts'
 
-class ConnectedHost extends Scene {
+class ConnectedHost extends HostFixture {
   constructor(...nodes: readonly NodeId[]) {
     super(...nodes)
-    this.meet('t2', CLUSTER, first('n2'))
-    if (!nodes.includes('n3')) this.meet('t3', CLUSTER, first('n3'))
+    this.connect('t2', CLUSTER, first('n2'))
+    if (!nodes.includes('n3')) this.connect('t3', CLUSTER, first('n3'))
   }
 
   get status(): Status {
@@ -28,16 +28,16 @@ class ConnectedHost extends Scene {
 
   /** Makes n1 the leader of term 2, with its first entry in flight. */
   async lead(): Promise<void> {
-    await this.hear('t2', heartbeat(1))
-    await this.hear('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
-    await this.hear('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
+    await this.receive('t2', heartbeat(1))
+    await this.receive('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
+    await this.receive('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
     expect(this.status).toMatchObject({ role: 'leader', term: 2, leader: 'n1' })
   }
 
   answer(from: 'n2' | 'n3', result: AppendResult, roundTripMs = 0): Promise<void> {
     const tab = from === 'n2' ? 't2' : 't3'
     const sentAt = this.clock.now() - roundTripMs
-    return this.hear(tab, { type: 'AppendEntriesReply', from, to: 'n1', term: 2, sentAt, commitIndex: 1, result, pace: 0 })
+    return this.receive(tab, { type: 'AppendEntriesReply', from, to: 'n1', term: 2, sentAt, commitIndex: 1, result, pace: 0 })
   }
 }
 
@@ -49,7 +49,7 @@ const heartbeat = (term: Term, from = 'n2'): AppendEntries => {
 describe('V1: status', () => {
   test("a follower's status has its log positions and the members, without progress", async () => {
     const fixture = new ConnectedHost('n1')
-    await fixture.hear('t2', heartbeat(2))
+    await fixture.receive('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({
       role: 'follower',
       term: 2,
@@ -66,7 +66,7 @@ describe('V1: status', () => {
     const fixture = new ConnectedHost('n1')
     await fixture.lead()
     await fixture.answer('n2', { success: true, matchIndex: 2 })
-    fixture.meet('t4', CLUSTER, first('n4'))
+    fixture.connect('t4', CLUSTER, first('n4'))
     for (const _ of [1, 2, 3]) {
       await fixture.pass(100)
       await fixture.answer('n2', { success: true, matchIndex: 2 })
@@ -111,7 +111,7 @@ describe('V1: status', () => {
   test('the status of a tab without a node has all fields, with empty values', () => {
     const none = { id: null, term: 0, leader: null, members: [], snapshotIndex: 0, firstIndex: 1, lastIndex: 0, commitIndex: 0 }
     const nothing = { bytes: { sent: 0, received: 0 }, entriesPerMessage: null, elections: 0, electionMs: null }
-    expect(statusOf(new Scene().host)).toMatchObject({ ...none, ...nothing })
+    expect(statusOf(new HostFixture().host)).toMatchObject({ ...none, ...nothing })
   })
 })
 
@@ -147,21 +147,21 @@ describe('V2: traffic counters', () => {
 describe('V3: election statistics', () => {
   test("electionMs runs from the old leader's last message to the new leader's first, across several terms", async () => {
     const fixture = new ConnectedHost('n1')
-    await fixture.hear('t2', heartbeat(2))
+    await fixture.receive('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({ elections: 1, electionMs: null })
     await fixture.pass(40)
-    await fixture.hear('t2', heartbeat(2))
+    await fixture.receive('t2', heartbeat(2))
     await fixture.pass(400)
     expect(fixture.status.leader).toBeNull()
-    await fixture.hear('t3', heartbeat(5, 'n3'))
+    await fixture.receive('t3', heartbeat(5, 'n3'))
     expect(fixture.status).toMatchObject({ leader: 'n3', elections: 2, electionMs: 400 })
   })
 
   test('no election is counted when the same leader resumes after a silence', async () => {
     const fixture = new ConnectedHost('n1')
-    await fixture.hear('t2', heartbeat(2))
+    await fixture.receive('t2', heartbeat(2))
     await fixture.pass(400)
-    await fixture.hear('t2', heartbeat(2))
+    await fixture.receive('t2', heartbeat(2))
     expect(fixture.status).toMatchObject({ leader: 'n2', elections: 1, electionMs: null })
   })
 
@@ -177,13 +177,13 @@ describe('V3: election statistics', () => {
 
   test('electionMs ends when this node becomes leader, and begins at its last step as leader', async () => {
     const fixture = new ConnectedHost('n1')
-    await fixture.hear('t2', heartbeat(1))
+    await fixture.receive('t2', heartbeat(1))
     await fixture.pass(70)
-    await fixture.hear('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
-    await fixture.hear('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
+    await fixture.receive('t2', { type: 'TimeoutNow', from: 'n2', to: 'n1', term: 1 })
+    await fixture.receive('t2', { type: 'RequestVoteReply', from: 'n2', to: 'n1', term: 2, preVote: false, granted: true, asked: 2 })
     expect(fixture.status).toMatchObject({ role: 'leader', elections: 1, electionMs: 70 })
     await fixture.pass(130)
-    await fixture.hear('t3', heartbeat(7, 'n3'))
+    await fixture.receive('t3', heartbeat(7, 'n3'))
     expect(fixture.status).toMatchObject({ leader: 'n3', elections: 2, electionMs: 30 })
   })
 })

@@ -44,7 +44,7 @@ test('L11 K8: timer lag in idle mode is ignored', async () => {
   const clock = new MemoryClock()
   const ticks = new Ticks(clock)
   const timerLag = new TimerLag(clock, ticks, () => {})
-  ticks.rest(true)
+  ticks.setIdle(true)
   for (let k = 0; k < 20; k++) {
     clock.jump(5_000 + 400)
     await clock.pass(0)

@@ -2,14 +2,14 @@
 import { strToU8, zipSync, type Zippable } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { FILE_BYTES } from '../../client/import/file-text.ts'
-import { textsIn } from '../../client/import/archives.ts'
-import { asNewLists, shown } from './preview.ts'
+import { readArchive } from '../../client/import/archives.ts'
+import { asNewLists, preview } from './preview.ts'
 
 const zip = (files: Readonly<Record<string, string | Uint8Array>>) =>
   zipSync(
     Object.fromEntries(Object.entries(files).map(([name, text]) => [name, typeof text === 'string' ? strToU8(text) : text])) as Zippable,
   )
-const read = (file: string, bytes: Uint8Array) => textsIn(file, Uint8Array.from(bytes), ['en'])
+const read = (file: string, bytes: Uint8Array) => readArchive(file, Uint8Array.from(bytes), ['en'])
 
 describe('zip archive import', () => {
   test('reads the lists in a zip archive and a nested one, skipping images and auxiliary files', async () => {
@@ -78,7 +78,7 @@ describe('Excel workbook import', () => {
       }),
     )
     if (typeof texts === 'string') throw new Error(texts)
-    expect(texts.map(({ file, text }) => shown(text, file))).toEqual(['(Item) | ✓Milk; "fresh" | Eggs'])
+    expect(texts.map(({ file, text }) => preview(text, file))).toEqual(['(Item) | ✓Milk; "fresh" | Eggs'])
   })
 
   test('creates one list for each non-empty sheet of a workbook', async () => {

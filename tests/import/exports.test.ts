@@ -1,6 +1,6 @@
 /** Tests importing other list apps' exports. The samples use the fields that those apps write. */
 import { describe, expect, test } from 'vitest'
-import { asNewLists, shown } from './preview.ts'
+import { asNewLists, preview } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2)
 
@@ -13,7 +13,7 @@ describe('JSON exports', () => {
     ]
     expect(asNewLists(json({ ...note, listContent }), 'Trip.json')).toEqual(['Trip: ✓Tent | Rope'])
     expect(asNewLists(json({ ...note, title: '', textContent: 'Milk\n[x] Eggs' }), '2026-10-01.json')).toEqual(['2026-10-01: Milk | ✓Eggs'])
-    expect(shown(json({ ...note, isTrashed: true, listContent }), 'Trip.json')).toBe('<JSON>')
+    expect(preview(json({ ...note, isTrashed: true, listContent }), 'Trip.json')).toBe('<JSON>')
   })
 
   test('imports several Google Tasks lists, with subtasks below their parents', () => {
@@ -44,7 +44,7 @@ describe('JSON exports', () => {
       ],
     })
     expect(asNewLists(text, 'Tasks.json')).toEqual(['Garden: ✓Hedge | Left side | Rake', 'Shopping: Seeds'])
-    expect(shown(text, 'Tasks.json')).toBe('(Garden) | ✓Hedge | Left side | Rake | (Shopping) | Seeds')
+    expect(preview(text, 'Tasks.json')).toBe('(Garden) | ✓Hedge | Left side | Rake | (Shopping) | Seeds')
   })
 
   test('imports Microsoft To Do lists with their checklist steps', () => {
@@ -60,7 +60,7 @@ describe('JSON exports', () => {
       { displayName: 'Work', tasks: [{ title: 'Mail', status: 'notStarted' }] },
     ])
     expect(asNewLists(text, 'todo.json')).toEqual(['Flat: Paint | ✓Brushes | ✓Lamp', 'Work: Mail'])
-    expect(shown(json({ value: [{ id: 'x', title: 'Mail', status: 'completed' }] }), 'tasks.json')).toBe('✓Mail')
+    expect(preview(json({ value: [{ id: 'x', title: 'Mail', status: 'completed' }] }), 'tasks.json')).toBe('✓Mail')
   })
 
   test('imports a Trello board without its archived cards and lists', () => {
@@ -152,13 +152,13 @@ describe('JSON exports', () => {
 
   test('imports hand-written JSON: an object of named arrays, or an array of tasks', () => {
     expect(asNewLists(json({ Food: ['Rye', 'Oats'], Tools: ['Nails'] }), 'a.json')).toEqual(['Food: Rye | Oats', 'Tools: Nails'])
-    expect(shown(json([{ task: 'Rye', done: true }, { task: 'Oats' }]), 'a.json')).toBe('✓Rye | Oats')
+    expect(preview(json([{ task: 'Rye', done: true }, { task: 'Oats' }]), 'a.json')).toBe('✓Rye | Oats')
   })
 
   test('imports an open recurring JSON task once, but keeps duplicates of non-recurring tasks', () => {
     const task = (title: string, done: boolean, repeat: string) => ({ title, done, repeat })
     expect(
-      shown(json([task('Water', true, ''), task('Water', false, 'daily'), task('Milk', true, ''), task('Milk', false, '')]), 'a.json'),
+      preview(json([task('Water', true, ''), task('Water', false, 'daily'), task('Milk', true, ''), task('Milk', false, '')]), 'a.json'),
     ).toBe('Water | ✓Milk | Milk')
   })
 })
@@ -169,7 +169,7 @@ describe('CSV exports', () => {
       '\ufeffTYPE,CONTENT,DESCRIPTION,PRIORITY,INDENT,AUTHOR,RESPONSIBLE,DATE,DATE_LANG,TIMEZONE\r\nmeta,view_style=list,,,,,,,,\r\n' +
       'task,Tent,the big one,4,1,Robin (1),,,en,Europe/Oslo\r\nnote,It is in the cellar,,,,Robin (1),,,,\r\n,,,,,,,,,\r\n' +
       'section,Food,,,,,,,,\r\ntask,* Dry things,,4,1,Robin (1),,every day,en,\r\ntask,"Rice, 2 kg",,1,2,Robin (1),,,en,\r\n'
-    expect(shown(text, 'Trip [2203306141].csv')).toBe('Tent | Food | Dry things | Rice, 2 kg')
+    expect(preview(text, 'Trip [2203306141].csv')).toBe('Tent | Food | Dry things | Rice, 2 kg')
     expect(asNewLists(text, 'Trip [2203306141].csv')).toEqual(['Trip: Tent | Food | Dry things | Rice, 2 kg'])
   })
 
@@ -179,9 +179,9 @@ describe('CSV exports', () => {
       'task,Oil the windows @home @now,,,2,1,\ntask,Read **chapter 4**,,,4,2,\ntask,[Report](https://a.example/b),,,4,1,\n'
     const items = 'Oil the windows | Read chapter 4 | Report (https://a.example/b)'
     expect(asNewLists(text, 'Home [6Crg8jQ886Wh4P5g].csv')).toEqual([`Home: ${items}`])
-    expect(shown(text.replaceAll(',', ';'), 'Home.csv')).toBe(items)
-    expect(shown(text, 'Home.txt')).toBe(items)
-    expect(shown(text, '')).toBe(items)
+    expect(preview(text.replaceAll(',', ';'), 'Home.csv')).toBe(items)
+    expect(preview(text, 'Home.txt')).toBe(items)
+    expect(preview(text, '')).toBe(items)
   })
 
   test('skips abandoned tasks in a TickTick backup', () => {
@@ -215,21 +215,21 @@ describe('CSV exports', () => {
 
   test('reads the done state of Outlook tasks in English and German', () => {
     const english = '"Subject","Due Date","Date Completed","% Complete","Status"\r\n'
-    expect(shown(`${english}"Report","12/15/2026",,"0.050","In Progress"\r\n"Rent",,"11/20/2026","1.000","Complete"\r\n`)).toBe(
+    expect(preview(`${english}"Report","12/15/2026",,"0.050","In Progress"\r\n"Rent",,"11/20/2026","1.000","Complete"\r\n`)).toBe(
       '(Subject) | Report | ✓Rent',
     )
-    expect(shown('"Betreff","Erledigt am","Status"\r\n"Bericht",,"Nicht begonnen"\r\n"Miete","01.10.2026","Erledigt"\r\n')).toBe(
+    expect(preview('"Betreff","Erledigt am","Status"\r\n"Bericht",,"Nicht begonnen"\r\n"Miete","01.10.2026","Erledigt"\r\n')).toBe(
       '(Betreff) | Bericht | ✓Miete',
     )
   })
 
   test('reads a CSV with a title row above the header, mixed line endings, or no data rows', () => {
-    expect(shown('Trip,,Now\r\nItem,Amount,Done\r\nTent,1,x\nRope,2,\n')).toBe('(Trip) | (Item) | ✓Tent | Rope')
-    expect(shown('Item,Amount,Done\n')).toBe('')
+    expect(preview('Trip,,Now\r\nItem,Amount,Done\r\nTent,1,x\nRope,2,\n')).toBe('(Trip) | (Item) | ✓Tent | Rope')
+    expect(preview('Item,Amount,Done\n')).toBe('')
   })
 
   test('reads the Done column of a Notion table', () => {
-    expect(shown('\ufeffName,Tags,Done\nTent,Camp,Yes\nRope,,No\n', 'Packing 1f2e.csv')).toBe('(Name) | ✓Tent | Rope')
+    expect(preview('\ufeffName,Tags,Done\nTent,Camp,Yes\nRope,,No\n', 'Packing 1f2e.csv')).toBe('(Name) | ✓Tent | Rope')
   })
 })
 
@@ -263,6 +263,6 @@ describe('iCalendar import', () => {
 
   test('creates one list per calendar in a file, and rejects a calendar without tasks', () => {
     expect(asNewLists(calendar('A', todo('SUMMARY:x')) + calendar('B', todo('SUMMARY:y')), 'all.ics')).toEqual(['A: x', 'B: y'])
-    expect(shown(calendar('', 'BEGIN:VEVENT\r\nSUMMARY:Party\r\nEND:VEVENT\r\n'), 'a.ics')).toBe('<iCalendar>')
+    expect(preview(calendar('', 'BEGIN:VEVENT\r\nSUMMARY:Party\r\nEND:VEVENT\r\n'), 'a.ics')).toBe('<iCalendar>')
   })
 })

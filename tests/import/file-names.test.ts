@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nameIn, withoutTwins } from '../../client/import/file-names.ts'
+import { listNameFromFile, withoutDuplicates } from '../../client/import/file-names.ts'
 
 test.each([
   ['Home [2203306141].csv', 'Home'],
@@ -8,7 +8,7 @@ test.each([
   ['2019-03-05T10_00_00.000+01_00.json', '2019-03-05 10:00'],
   ['v1.2 plan.txt', 'v1.2 plan'],
   ['Call [Ana or Ben].txt', 'Call [Ana or Ben]'],
-])('the file %s gives the list name %s', (file, name) => expect(nameIn(file)).toBe(name))
+])('the file %s gives the list name %s', (file, name) => expect(listNameFromFile(file)).toBe(name))
 
 test('keeps only one file of a list that Google Keep or Notion exported twice', () => {
   const id = '1f2e3d4c5b6a79880123456789abcdef'
@@ -21,7 +21,7 @@ test('keeps only one file of a list that Google Keep or Notion exported twice', 
     `Packing/Tent ${id}.md`,
     `Notes/Tent ${id}.md`,
   ]
-  expect(withoutTwins(names.map((name) => ({ name }))).map(({ name }) => name)).toEqual([
+  expect(withoutDuplicates(names.map((name) => ({ name }))).map(({ name }) => name)).toEqual([
     'Keep/Trip.json',
     'Keep/Other.html',
     `Packing ${id}_all.csv`,

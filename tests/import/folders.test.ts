@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { filesIn } from '../../client/import/folders.ts'
+import { collectFiles } from '../../client/import/folders.ts'
 
 /** A fake directory entry. Like a browser's, it returns 100 entries per read, then an empty batch. */
 function folder(fullPath: string, entries: readonly FileSystemEntry[]): FileSystemEntry {
@@ -21,7 +21,9 @@ function file(fullPath: string): FileSystemEntry {
 test('collects the importable files of a dropped folder, across subfolders and batches of entries', async () => {
   const notes = Array.from({ length: 250 }, (_, at) => file(`/Takeout/Keep/${at}.json`))
   const keep = folder('/Takeout/Keep', [...notes, file('/Takeout/Keep/photo.jpg'), file('/Takeout/Keep/Labels.txt')])
-  const names = (await filesIn([folder('/Takeout', [keep, file('/Takeout/archive_browser.html')]), file('/list')])).map(({ name }) => name)
+  const names = (await collectFiles([folder('/Takeout', [keep, file('/Takeout/archive_browser.html')]), file('/list')])).map(
+    ({ name }) => name,
+  )
   expect(names).toHaveLength(251)
   expect(names.slice(-2)).toEqual(['249.json', 'list'])
 })

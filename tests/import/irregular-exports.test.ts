@@ -1,8 +1,8 @@
 /** Tests importing exports with empty, archived, extra or non-English parts. */
 import { describe, expect, test } from 'vitest'
 import { mayHaveLists } from '../../client/import/file-names.ts'
-import { textOf } from '../../client/import/file-text.ts'
-import { asNewLists, shown } from './preview.ts'
+import { decodeFile } from '../../client/import/file-text.ts'
+import { asNewLists, preview } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -12,7 +12,9 @@ describe('irregular JSON exports', () => {
   })
 
   test('does not import an empty Google Tasks list as a task', () => {
-    expect(shown(json({ kind: 'tasks#taskLists', items: [{ kind: 'tasks#tasks', id: 'a', title: 'My Tasks' }] }), 'a.json')).toBe('<JSON>')
+    expect(preview(json({ kind: 'tasks#taskLists', items: [{ kind: 'tasks#tasks', id: 'a', title: 'My Tasks' }] }), 'a.json')).toBe(
+      '<JSON>',
+    )
   })
 
   test('imports a Trello card’s checklists one after another, and skips those of archived cards', () => {
@@ -69,13 +71,13 @@ describe('done columns in plain tables, tables with lists, and JSON', () => {
     ['Completed', 'Dec 20, 2026 at 10:00', ''],
     ['Completed', '20-Dec-26', 'None'],
   ])('a column or field named %s marks an item as done with the value %s', (name, done, open) => {
-    expect(shown(`Item;${name}\nTent;${done}\nRope;${open}\n`)).toBe('(Item) | ✓Tent | Rope')
-    expect(shown(`Title;List;${name}\nTent;Trip;${done}\nRope;Trip;${open}\n`)).toBe('✓Tent | Rope')
+    expect(preview(`Item;${name}\nTent;${done}\nRope;${open}\n`)).toBe('(Item) | ✓Tent | Rope')
+    expect(preview(`Title;List;${name}\nTent;Trip;${done}\nRope;Trip;${open}\n`)).toBe('✓Tent | Rope')
     const tasks = [
       { title: 'Tent', [name]: done },
       { title: 'Rope', [name]: open },
     ]
-    expect(shown(json(tasks), 'a.json')).toBe('✓Tent | Rope')
+    expect(preview(json(tasks), 'a.json')).toBe('✓Tent | Rope')
   })
 })
 
@@ -86,11 +88,15 @@ test.each([
   ['reads done states without a header', 'Tent,Done\nRope,Open\n', '✓Tent | Rope'],
   ['reads ticks without a header', 'Tent,✓\nRope,\n', '✓Tent | Rope'],
   ['tolerates a total in the done column', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | Sum'],
-  ['uses the checkbox column beside a status column', 'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n', '(Task) | ✓Tent | Rope'],
+  [
+    'uses the checkbox column beside a status column',
+    'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n',
+    '(Task) | ✓Tent | Rope',
+  ],
   ['prefers a Task column to a Name column', 'Name,Task,Done\nKim,Tent,x\nRobin,Rope,\n', '(Task) | ✓Tent | Rope'],
   ['prefers a Name column to a Description column', 'Description,Name\nthe big one,Tent\n', '(Name) | Tent'],
   ['accepts rows that omit their empty cells', 'Item,Done\nTent,x\nRope\nKite\nSail\n', '(Item) | ✓Tent | Rope | Kite | Sail'],
-])('table import: %s', (_, text, wanted) => expect(shown(text)).toBe(wanted))
+])('table import: %s', (_, text, wanted) => expect(preview(text)).toBe(wanted))
 
 describe('irregular iCalendar files', () => {
   const calendar =
@@ -98,18 +104,18 @@ describe('irregular iCalendar files', () => {
 
   test('decodes an iCalendar line that is folded inside a multi-byte character', () => {
     const bytes = [...new TextEncoder().encode(calendar)]
-    const decoded = textOf(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), 'de')
-    expect(decoded.ok && shown(decoded.text, 'a.ics')).toBe('Käse | Öl')
+    const decoded = decodeFile(Uint8Array.from(bytes.toSpliced(calendar.indexOf('ä') + 1, 0, 13, 10, 32)), 'de')
+    expect(decoded.ok && preview(decoded.text, 'a.ics')).toBe('Käse | Öl')
   })
 
   test('rejects a truncated iCalendar file', () => {
-    expect(shown(calendar.slice(0, calendar.lastIndexOf('END:VTODO')), 'a.ics')).toBe('<iCalendar>')
+    expect(preview(calendar.slice(0, calendar.lastIndexOf('END:VTODO')), 'a.ics')).toBe('<iCalendar>')
   })
 })
 
 test('imports an Arabic WhatsApp export, skipping a "null" placeholder message', () => {
   const sent = (message: string): string => `\u200f20\u200f/12\u200f/2026، 6:04 م - علي: ${message}\n`
-  expect(shown(['حليب', 'null', 'بيض'].map(sent).join(''), 'chat.txt')).toBe('حليب | بيض')
+  expect(preview(['حليب', 'null', 'بيض'].map(sent).join(''), 'chat.txt')).toBe('حليب | بيض')
 })
 
 test('skips the Google Takeout index page when its name is localized', () => {
@@ -122,4 +128,4 @@ test.each([
   ['plain lines beside a box', 'a\n[x] b\n', 'a | ✓b'],
   ['a list between two rules', '---\n- a\n---\n- b\n', 'a | b'],
   ['a list above a table', '- [x] a\n\n| Item | Done |\n|--|--|\n| c | x |\n', '✓a | (| Item | Done |) | (|--|--|) | (| c | x |)'],
-])('Markdown import handles %s', (_, text, wanted) => expect(shown(text, 'a.md')).toBe(wanted))
+])('Markdown import handles %s', (_, text, wanted) => expect(preview(text, 'a.md')).toBe(wanted))

@@ -4,7 +4,7 @@ import { contentOf, listsIn } from '../../client/import/parse.ts'
  * The import preview as one line, using the guessed item column. "(…)" marks a line excluded by default, and "<…>" a format in which no
  * list was found.
  */
-export function shown(text: string, name = 'list.csv'): string {
+export function preview(text: string, name = 'list.csv'): string {
   const content = contentOf(name, text)
   if (content.is === 'unknown') return `<${content.format}>`
   const lines = content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)

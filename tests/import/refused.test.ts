@@ -1,6 +1,6 @@
 /** Tests that the importer rejects code and data files, but accepts hand-written text. */
 import { describe, expect, test } from 'vitest'
-import { asNewLists, shown } from './preview.ts'
+import { asNewLists, preview } from './preview.ts'
 
 const json = (value: unknown): string => JSON.stringify(value, null, 2)
 
@@ -19,23 +19,23 @@ describe('format detection', () => {
     ['', 'function add(a) {\n  const b = a + 1;\n  return b;\n}\n', 'code'],
     ['', 'body {\n  margin: 0;\n  color: red;\n}', 'code'],
   ])('rejects code or data that has no list, and reports its format: %s', (file, text, format) => {
-    expect(shown(text, file)).toBe(`<${format}>`)
+    expect(preview(text, file)).toBe(`<${format}>`)
     expect(asNewLists(text, file)).toEqual([])
   })
 
   test('does not treat tabs that indent lines or follow list markers as table columns', () => {
-    expect(shown('Milk\n\t- oat\n\t- soy\nEggs', '')).toBe('Milk | oat | soy | Eggs')
-    expect(shown('•\tMilk\n•\tEggs', '')).toBe('Milk | Eggs')
-    expect(shown('☑\tMilk\n☐\tEggs', '')).toBe('✓Milk | Eggs')
+    expect(preview('Milk\n\t- oat\n\t- soy\nEggs', '')).toBe('Milk | oat | soy | Eggs')
+    expect(preview('•\tMilk\n•\tEggs', '')).toBe('Milk | Eggs')
+    expect(preview('☑\tMilk\n☐\tEggs', '')).toBe('✓Milk | Eggs')
   })
 
   test('uses a first line above checkboxes, or ending in a colon above bullets, as the list name', () => {
     expect(asNewLists('Trip\n☐ Tent\n☑ Rope', '')).toEqual(['Trip: Tent | ✓Rope'])
-    expect(shown('Trip\n☐ Tent\n☑ Rope', '')).toBe('(Trip) | Tent | ✓Rope')
+    expect(preview('Trip\n☐ Tent\n☑ Rope', '')).toBe('(Trip) | Tent | ✓Rope')
     expect(asNewLists('Food:\n• Rye\n• Oats', '')).toEqual(['Food: Rye | Oats'])
-    expect(shown('Trip\n☐ Tent\nRope', '')).toBe('Trip | Tent | Rope')
+    expect(preview('Trip\n☐ Tent\nRope', '')).toBe('Trip | Tent | Rope')
     // A mouse selection often misses the first bullet, so that line must stay an item.
-    expect(shown('Rye\n• Oats\n• Rice', '')).toBe('Rye | Oats | Rice')
+    expect(preview('Rye\n• Oats\n• Rice', '')).toBe('Rye | Oats | Rice')
   })
 
   test.each([
@@ -44,6 +44,6 @@ describe('format detection', () => {
     ['{Milk}\n{Eggs}', '{Milk} | {Eggs}'],
     ['Milk (\n2 l)\nEggs, Bread,', 'Milk ( | 2 l) | Eggs, Bread,'],
   ])('imports text that only resembles code as plain lines: %j', (text, items) => {
-    expect(shown(text, 'a.txt')).toBe(items)
+    expect(preview(text, 'a.txt')).toBe(items)
   })
 })

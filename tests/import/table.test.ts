@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { contentOf } from '../../client/import/parse.ts'
-import { asNewLists, shown } from './preview.ts'
+import { asNewLists, preview } from './preview.ts'
 
 describe('CSV import', () => {
   test.each([
@@ -37,7 +37,7 @@ describe('CSV import', () => {
     ['a completion date column', 'Name,Completed at\nPack,2026-10-01\nPaint,\n', '(Name) | ✓Pack | Paint'],
     ['only an item column and a done column', 'Item;Erledigt\r\nMilch;ja\r\nEier;nein\r\n', '(Item) | ✓Milch | Eier'],
   ])('reads a CSV with %s', (_, text, wanted) => {
-    expect(shown(text)).toBe(wanted)
+    expect(preview(text)).toBe(wanted)
   })
 
   test.each([
@@ -54,7 +54,7 @@ describe('CSV import', () => {
     ['タスク,状態\nテント,完了\nロープ,未完了\n', '(タスク) | ✓テント | ロープ'],
     ['المهمة,الحالة\nخيمة,مكتمل\nحبل,غير مكتمل\n', '(المهمة) | ✓خيمة | حبل'],
     ['Milch;erledigt\nEier;\nBrot;erledigt\n', '✓Milch | Eier | ✓Brot'],
-  ])('recognizes the done column and its values in %j', (text, wanted) => expect(shown(text)).toBe(wanted))
+  ])('recognizes the done column and its values in %j', (text, wanted) => expect(preview(text)).toBe(wanted))
 
   test('offers every non-empty column as the item column, except the done column', () => {
     const content = contentOf('a.csv', 'Amount,Name,Notes,Done\n2,Milk,,x\n6,Eggs,,\n')
@@ -72,14 +72,14 @@ describe('CSV import', () => {
   })
 
   test('does not split plain lines in a .txt file at commas', () => {
-    expect(shown('Eggs, ten\nMilk, two\n', 'list.txt')).toBe('Eggs, ten | Milk, two')
+    expect(preview('Eggs, ten\nMilk, two\n', 'list.txt')).toBe('Eggs, ten | Milk, two')
   })
 })
 
 test('recognizes the column names of planner and database exports, such as Summary and Checkbox', () => {
-  expect(shown('Name,Checkbox\nTent,Yes\nRope,No\n')).toBe('(Name) | ✓Tent | Rope')
-  expect(shown('Issue key,Summary,Status\nA-1,Tent,Done\nA-2,Rope,To Do\n')).toBe('(Summary) | ✓Tent | Rope')
-  expect(shown('Name,Completion Date\nTent,2026-12-20 10:00:00 +0000\nRope,\n')).toBe('(Name) | ✓Tent | Rope')
+  expect(preview('Name,Checkbox\nTent,Yes\nRope,No\n')).toBe('(Name) | ✓Tent | Rope')
+  expect(preview('Issue key,Summary,Status\nA-1,Tent,Done\nA-2,Rope,To Do\n')).toBe('(Summary) | ✓Tent | Rope')
+  expect(preview('Name,Completion Date\nTent,2026-12-20 10:00:00 +0000\nRope,\n')).toBe('(Name) | ✓Tent | Rope')
 })
 
 describe('JSON, Markdown and pasted cell import', () => {
@@ -115,7 +115,7 @@ describe('JSON, Markdown and pasted cell import', () => {
     ['two pasted columns, one with the done state', '', 'Item\tDone\nMilk\tyes\nEggs\tno', '(Item) | ✓Milk | Eggs'],
     ['pasted cells', '', 'Item\tShop\nMilk\tMarket\nEggs\tMarket', '(Item) | Milk | Eggs'],
   ])('imports %s', (_, name, text, wanted) => {
-    expect(shown(text, name)).toBe(wanted)
+    expect(preview(text, name)).toBe(wanted)
   })
 })
 
@@ -124,5 +124,5 @@ test('imports a TickTick backup whose metadata lines outnumber its one task', ()
   const text = `${above}"Folder Name","List Name","Title","Kind","Content","Status"\n"","Home","Paint","TEXT","","2"\n`
   expect(asNewLists(text, 'TickTick.csv')).toEqual(['Home: ✓Paint'])
   // Two column names in the last line do not make a header.
-  expect(shown('Milk\nEggs\nTasks, items', 'list.csv')).toBe('Milk | Eggs | Tasks, items')
+  expect(preview('Milk\nEggs\nTasks, items', 'list.csv')).toBe('Milk | Eggs | Tasks, items')
 })

@@ -1,6 +1,6 @@
 /** Tests importing plain-text task formats: todo.txt, Org mode and Logseq. */
 import { describe, expect, test } from 'vitest'
-import { asNewLists, shown } from './preview.ts'
+import { asNewLists, preview } from './preview.ts'
 
 describe('todo.txt import', () => {
   const tasks = [
@@ -12,14 +12,14 @@ describe('todo.txt import', () => {
   const wanted = '✓Buy milk | ✓Eggs | Ask @kim about +garden tools | Train at 10:30 https://a.example/b'
 
   test('ticks finished todo.txt tasks and strips dates, priorities and tags, under any file name', () => {
-    expect(shown(`${tasks.join('\r\n')}\r\n`, 'todo.txt')).toBe(wanted)
-    expect(shown(tasks.join('\n'), '')).toBe(wanted)
-    expect(shown('x Rye\n(A) Oats\nRice\n', 'todo.txt')).toBe('✓Rye | Oats | Rice')
+    expect(preview(`${tasks.join('\r\n')}\r\n`, 'todo.txt')).toBe(wanted)
+    expect(preview(tasks.join('\n'), '')).toBe(wanted)
+    expect(preview('x Rye\n(A) Oats\nRice\n', 'todo.txt')).toBe('✓Rye | Oats | Rice')
   })
 
   test('does not apply todo.txt rules to ordinary lists, even in a file named todo.txt', () => {
-    expect(shown('- [x] Rye\n- Oats +2 @home\n', 'todo.txt')).toBe('✓Rye | Oats +2 @home')
-    expect(shown('x rays\nOats', 'list.txt')).toBe('x rays | Oats')
+    expect(preview('- [x] Rye\n- Oats +2 @home\n', 'todo.txt')).toBe('✓Rye | Oats +2 @home')
+    expect(preview('x rays\nOats', 'list.txt')).toBe('x rays | Oats')
   })
 })
 
@@ -45,7 +45,7 @@ describe('Org mode import', () => {
 
   test('imports Org tasks with their done state and the headings between them, without metadata or notes', () => {
     expect(asNewLists(text, 'trip.org')).toEqual(['Trip: Tent | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats'])
-    expect(shown(text, 'trip.org')).toBe(
+    expect(preview(text, 'trip.org')).toBe(
       '(Trip) | (Packing) | Tent | (It is in the cellar.) | ✓Rope (https://a.example/b) | Food | ✓Rye | dark | Oats',
     )
     expect(asNewLists('* TODO Rye\n* DONE Oats\n', '')).toEqual(['List: Rye | ✓Oats'])
@@ -53,14 +53,14 @@ describe('Org mode import', () => {
 
   test('turns Org headings with tasks into lists, and headings without tasks into items', () => {
     expect(asNewLists('* Food\n** TODO Rye\n* Tools\n** DONE Nails\n', 'a.org')).toEqual(['Food: Rye', 'Tools: ✓Nails'])
-    expect(shown('* Rye\n* Oats\n', 'a.org')).toBe('Rye | Oats')
+    expect(preview('* Rye\n* Oats\n', 'a.org')).toBe('Rye | Oats')
   })
 })
 
 test('imports Logseq tasks from Markdown without their properties', () => {
-  expect(shown('- TODO Rye\n- DONE Oats\n  collapsed:: true\n- LATER Rice\n', 'a.md')).toBe('Rye | ✓Oats | Rice')
+  expect(preview('- TODO Rye\n- DONE Oats\n  collapsed:: true\n- LATER Rice\n', 'a.md')).toBe('Rye | ✓Oats | Rice')
 })
 
 test('imports a plain YAML sequence as items', () => {
-  expect(shown('- Rye\n- Oats: 2\n', 'a.yaml')).toBe('Rye | Oats: 2')
+  expect(preview('- Rye\n- Oats: 2\n', 'a.yaml')).toBe('Rye | Oats: 2')
 })

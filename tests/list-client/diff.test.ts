@@ -1,13 +1,13 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { unseen } from '../../shared/list-client/diff.ts'
+import { diffLists } from '../../shared/list-client/diff.ts'
 import type { Conflict } from '../../shared/list-client/diff.ts'
 import type { Command } from '../../shared/list/commands.ts'
-import { BEFORE, Copy, deeds, perform, SINCE } from './two-states.ts'
-import type { Deed, Fact, Facts } from './two-states.ts'
+import { BEFORE, Copy, modelSteps, perform, SINCE } from './two-states.ts'
+import type { ModelStep, Fact, Facts } from './two-states.ts'
 
 /** Builds a list with the steps `before`, then forks it and applies `there` to the old copy and `here`, in new sessions, to the new one. */
-function fork(before: readonly Deed[], there: readonly Deed[], here: readonly Deed[]): Record<'base' | 'old' | 'now', Copy> {
+function fork(before: readonly ModelStep[], there: readonly ModelStep[], here: readonly ModelStep[]): Record<'base' | 'old' | 'now', Copy> {
   const base = new Copy()
   base.do('first', { type: 'rename', name: 'Camping' })
   for (const one of before) perform(base, one, BEFORE)
@@ -47,10 +47,10 @@ function problemWith(name: string, fact: Fact, { base, old, now, united, conflic
 
 /** Merges the old state into the new one, and returns every violation. */
 function problemsOf({ base, old, now }: ReturnType<typeof fork>): readonly unknown[] {
-  const found = unseen(old, now, 0)
+  const found = diffLists(old, now, 0)
   const united = now.clone()
   const refused = united.unite(old, found)
-  const again = unseen(old, united, 0).commands
+  const again = diffLists(old, united, 0).commands
   const outcome = { base: base.facts, old: old.facts, now: now.facts, united: united.facts, conflicts: found.conflicts }
   const problems = [...old.facts].map(([name, fact]) => [name, problemWith(name, fact, outcome)]).filter(([, problem]) => problem !== null)
   const lost = [...now.facts].filter(([name, { value }]) => !old.facts.has(name) && united.facts.get(name)?.value !== value)
@@ -58,16 +58,16 @@ function problemsOf({ base, old, now }: ReturnType<typeof fork>): readonly unkno
 }
 
 const SMALL = [
-  ...(['add', 'rename', 'undo'] as const).map((what): Deed => ({ what, who: 0, item: 0, other: 0 })),
+  ...(['add', 'rename', 'undo'] as const).map((what): ModelStep => ({ what, who: 0, item: 0, other: 0 })),
   ...(['edit', 'check', 'move', 'take', 'delete', 'restore'] as const).flatMap((what) =>
-    [0, 1].map((item): Deed => ({ what, who: 0, item, other: 2 })),
+    [0, 1].map((item): ModelStep => ({ what, who: 0, item, other: 2 })),
   ),
 ]
 
 describe('diffLists', () => {
   test('each change of the old state is merged once or reported as a conflict, and never overwrites a newer value', () => {
     fc.assert(
-      fc.property(deeds(8), deeds(6), deeds(6), (before, there, here) => {
+      fc.property(modelSteps(8), modelSteps(6), modelSteps(6), (before, there, here) => {
         expect(problemsOf(fork(before, there, here))).toEqual([])
       }),
       { seed: 19, numRuns: 2_000 },
@@ -88,11 +88,11 @@ describe('diffLists', () => {
 
   test("merging into an unchanged new state reproduces the old state's items and order, without conflicts", () => {
     fc.assert(
-      fc.property(deeds(8), deeds(8), (before, there) => {
+      fc.property(modelSteps(8), modelSteps(8), (before, there) => {
         const { old, now } = fork(before, there, [])
-        const found = unseen(old, now, 0)
+        const found = diffLists(old, now, 0)
         now.unite(old, found)
-        expect(now.picture).toBe(old.picture)
+        expect(now.summary).toBe(old.summary)
         expect(found.conflicts).toEqual([])
       }),
       { seed: 19, numRuns: 2_000 },
@@ -101,12 +101,12 @@ describe('diffLists', () => {
 
   test('merges an older and a newer copy of the old state in either order', () => {
     fc.assert(
-      fc.property(deeds(6), deeds(4), deeds(4), deeds(4), fc.boolean(), (before, there, later, here, isOlderFirst) => {
+      fc.property(modelSteps(6), modelSteps(4), modelSteps(4), modelSteps(4), fc.boolean(), (before, there, later, here, isOlderFirst) => {
         const { old: older, now } = fork(before, there, here)
         const newer = older.clone()
         for (const one of later) perform(newer, one, BEFORE)
         const listed = (isOlderFirst ? [older, newer] : [newer, older]).flatMap((copy) => {
-          const found = unseen(copy, now, 0)
+          const found = diffLists(copy, now, 0)
           expect(now.unite(copy, found)).toEqual([])
           return found.conflicts
         })
@@ -121,11 +121,11 @@ describe('diffLists', () => {
   })
 
   test('reports a conflict if an expired session hides which state saw an edit', () => {
-    const add: Deed = { what: 'add', who: 0, item: 0, other: 0 }
+    const add: ModelStep = { what: 'add', who: 0, item: 0, other: 0 }
     const { old, now } = fork([add], [{ ...add, what: 'edit', who: 1 }], [{ ...add, what: 'edit', who: 2 }])
     ;[old.time, now.time] = [100, 200]
     now.forget('ben', 100)
-    const of = (shared: number): readonly string[] => unseen(old, now, shared).conflicts.map(({ what }) => what)
+    const of = (shared: number): readonly string[] => diffLists(old, now, shared).conflicts.map(({ what }) => what)
     expect(of(0)).toEqual(['text'])
     // A session last used before the fork is known to both states.
     old.forget('ben', 50)

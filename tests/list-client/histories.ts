@@ -86,7 +86,7 @@ export class Simulation {
             : { type: what === 'delete' ? 'delete' : 'restore', id }
     if (command === null) return
     const [session, seq] = [`t0_page-${at}`, copy.replica.lastSeq(`t0_page-${at}`) + 1]
-    const result = copy.give(session, seq, command)
+    const result = copy.submit(session, seq, command)
     if (result?.ok !== true || what === 'restore') return
     const change = commandId(session, seq)
     this.#changes.push({ id: change, item: result.id!, text: what === 'delete' ? null : text, after: new Set(seen) })
@@ -100,7 +100,7 @@ export class Simulation {
       if (!isGuest) this.#listed.push(...union.unrecorded)
       if (union.commands.length === 0) return
       if (attempt === 0 && late !== null) this.#edit(this.#clusters.indexOf(to), late)
-      const result = to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
+      const result = to.copy.merge(from.copy, sessionName(to.copy.replica.time, `union-${++this.#unions}`), union)
       if (result?.ok !== true) continue
       // Texts in conflicts that a guest did not store do not count as seen in the target cluster.
       const left = isGuest ? union.unrecorded.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text : []))) : []

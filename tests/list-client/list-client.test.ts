@@ -3,24 +3,24 @@ import type { ListClient, ListRead } from '../../shared/list-client/list-client.
 import type { AppliedCommand } from '../../shared/list-client/list-replica.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 describe('ListClient after forcing a new cluster', () => {
   test('G1 to G9: two clusters that edited separately merge every change once and report a conflict where both changed one text', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone } = await fixture.twoVoters()
     expect(phone.canForceNewCluster).toBe(false)
     const milk = phone.replica.agreed.view().items[0]!.id
 
     fixture.laptop.net.get('a')!.cut(['b'])
     await fixture.until(() => phone.canForceNewCluster)
-    await fixture.give(laptop, add('bread'))
-    await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
-    const pending = fixture.give(phone, add('salt'))
+    await fixture.submit(laptop, add('bread'))
+    await fixture.submit(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+    const pending = fixture.submit(phone, add('salt'))
     const forced = phone.forceNewCluster()
     expect(await pending).toMatchObject({ ok: true })
     expect(await forced).toBe(true)
-    expect(await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })).toMatchObject({ ok: true })
+    expect(await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })).toMatchObject({ ok: true })
     expect(phone.host.cluster).not.toBe(laptop.host.cluster)
 
     fixture.laptop.net.get('a')!.heal()
@@ -31,14 +31,14 @@ describe('ListClient after forcing a new cluster', () => {
     const soy = { what: 'text', use: [{ type: 'edit', id: milk, revision: 2, text: 'soy milk' }] }
     expect(phone.conflicts).toMatchObject([soy])
     expect(laptop.conflicts).toEqual([])
-    expect(await fixture.give(laptop, add('tea'))).toMatchObject({ ok: true })
+    expect(await fixture.submit(laptop, add('tea'))).toMatchObject({ ok: true })
     await fixture.until(() => texts(phone).join() === texts(laptop).join())
   })
 
   test('G5: during a cluster switch no visible item disappears and no command is reported twice', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const reported: string[] = []
     const own: string[] = []
     const lost: string[] = []
@@ -62,12 +62,12 @@ describe('ListClient after forcing a new cluster', () => {
     void phone.read('linearizable').then((answer) => (read = answer))
     await fixture.pass(3_000)
     expect(read).toBe(null)
-    const pending = fixture.give(phone, add('sugar'))
+    const pending = fixture.submit(phone, add('sugar'))
     expect(await phone.forceNewCluster()).toBe(true)
     expect(await pending).toMatchObject({ ok: true })
     await fixture.until(() => read !== null)
-    await fixture.give(phone, add('salt'))
-    await fixture.give(laptop, add('bread'))
+    await fixture.submit(phone, add('salt'))
+    await fixture.submit(laptop, add('bread'))
 
     fixture.laptop.net.get('a')!.heal()
     await fixture.until(() => texts(phone).length === 4 && texts(laptop).length === 4)
@@ -80,19 +80,19 @@ describe('ListClient after forcing a new cluster', () => {
   })
 
   test('G7, G9: a guest merges an edit that only it and a lost device had, without delaying its next edit', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
     await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
     // The laptop becomes the only voter, and is then lost with everything that the phone never received.
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
     await fixture.until(() => laptop.status.voters.length === 1)
-    await fixture.give(guest, add('salt'))
+    await fixture.submit(guest, add('salt'))
     laptop.leave()
     fixture.laptop.net.get('a')!.cut(['b', 'g'])
-    const pending = fixture.give(guest, add('tea'))
+    const pending = fixture.submit(guest, add('tea'))
     await fixture.until(() => phone.canForceNewCluster)
     expect(await phone.forceNewCluster()).toBe(true)
     fixture.laptop.net.get('b')!.heal()
@@ -105,9 +105,9 @@ describe('ListClient after forcing a new cluster', () => {
   })
 
   test('G9: the browser that stores a copy gets its conflict, even if a guest with the same copy switches clusters first', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
     await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
@@ -115,8 +115,8 @@ describe('ListClient after forcing a new cluster', () => {
     fixture.laptop.net.get('a')!.cut(['b', 'g'])
     await fixture.until(() => phone.canForceNewCluster)
     await phone.forceNewCluster()
-    await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
-    await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+    await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+    await fixture.submit(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
     await fixture.until(() => texts(guest).join() === 'soy milk')
 
     fixture.laptop.net.get('a')!.heal()
@@ -129,7 +129,7 @@ describe('ListClient after forcing a new cluster', () => {
   })
 
   test("G4: a tab without a copy can force a new cluster from a connected tab's copy", async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone } = await fixture.twoVoters()
     // Cut before the laptop's farewell, which would let the phone lead.
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
@@ -141,11 +141,11 @@ describe('ListClient after forcing a new cluster', () => {
     await fixture.until(() => texts(tablet).join() === 'milk')
     expect(tablet.host.cluster).toBe(phone.host.cluster)
     await fixture.until(() => tablet.status.voters.length === 2)
-    expect(await fixture.give(tablet, add('bread'))).toMatchObject({ ok: true })
+    expect(await fixture.submit(tablet, add('bread'))).toMatchObject({ ok: true })
   })
 
   test('G4: a tab opened after the leader was lost can force a new cluster from the copy of a closed tab of its browser', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone } = await fixture.twoVoters()
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
     laptop.leave()
@@ -158,7 +158,7 @@ describe('ListClient after forcing a new cluster', () => {
   })
 
   test('G4: refuses to force a new cluster without a copy or while there is a leader', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const phone = await fixture.tab(fixture.phone, 'b')
     expect([phone.canForceNewCluster, await phone.forceNewCluster()]).toEqual([false, false])
     await fixture.tab(fixture.laptop, 'a')

@@ -96,7 +96,7 @@ export class MergedWords {
       const wordsNow = (): readonly string[] =>
         command.type === 'edit' ? (copy.replica.agreed.order.find(command.id)?.item.text.split(' ') ?? []) : []
       const before = wordsNow()
-      const result = copy.give(session, 1, command)
+      const result = copy.submit(session, 1, command)
       if (result?.ok === true && result.overwrote) for (const word of before) if (!wordsNow().includes(word)) this.#reported.add(word)
       if (result?.ok === false && command.type === 'edit') for (const word of command.text.split(' ')) this.#reported.add(word)
       return result
@@ -113,7 +113,7 @@ export class MergedWords {
       const union = unionOf(from.copy.replica, to.copy.replica, 0)
       const texts = union.conflicts.flatMap(({ use }) => use.flatMap((command) => ('text' in command ? command.text.split(' ') : [])))
       for (const word of texts) this.#reported.add(word)
-      if (union.commands.length > 0) to.copy.unite(from.copy, sessionName(to.copy.replica.time, `union-${++this.#ids}`), union)
+      if (union.commands.length > 0) to.copy.merge(from.copy, sessionName(to.copy.replica.time, `union-${++this.#ids}`), union)
       else {
         for (const word of from.seen) to.seen.add(word)
         return

@@ -25,7 +25,7 @@ function commit(copy: Copy, person: string, command: object): void {
 
 /** Merges `old` into `now`. Also checks that one union is enough, and that the result survives a snapshot round trip. */
 function reconcile(old: Copy, now: Copy): void {
-  expect(now.unite(old, `t0_keeper00${++sessions}`)).toMatchObject({ ok: true })
+  expect(now.merge(old, `t0_keeper00${++sessions}`)).toMatchObject({ ok: true })
   const snapshot = now.replica.snapshot()
   now.reload()
   expect(now.replica.snapshot()).toEqual(snapshot)
@@ -34,7 +34,7 @@ function reconcile(old: Copy, now: Copy): void {
 
 function forked(items = 1): { readonly old: Copy; readonly now: Copy } {
   const old = new Copy()
-  for (let seq = 1; seq <= items; seq++) old.give('t0_base', seq, add('milk'))
+  for (let seq = 1; seq <= items; seq++) old.submit('t0_base', seq, add('milk'))
   return { old, now: old.clone() }
 }
 
@@ -85,7 +85,7 @@ test('G13: conflicts and decisions are carried through further reconciliations, 
   decide(now, BEN)
   for (const copy of [third, fourth]) {
     reconcile(now, copy)
-    copy.unite(older, `t0_keeper00${++sessions}`)
+    copy.merge(older, `t0_keeper00${++sessions}`)
     expect(copy.replica.conflicts.open).toEqual([])
   }
 })
@@ -115,7 +115,7 @@ test.each([
 ])('G13: conflicts beyond the %s limit are not recorded, and their author still finds them', (_, items, text, recorded) => {
   const { old, now } = conflicting(items, text)
   const union = unionOf(old.replica, now.replica, 0, false, CHI)
-  expect(now.unite(old, 't0_tab', union)).toMatchObject({ ok: true })
+  expect(now.merge(old, 't0_tab', union)).toMatchObject({ ok: true })
   expect([shown(now, BEN).length, union.unrecorded.length]).toEqual([recorded, items - recorded])
   expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({ commands: [], unrecorded: union.unrecorded })
 })
@@ -126,7 +126,7 @@ test('G13: a list at its conflict limit refuses more, and makes space by closing
   commit(other, CHI, edit('rice milk'))
   const late = unionOf(other.replica, now.replica, 0)
   reconcile(old, now)
-  expect(now.unite(other, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
+  expect(now.merge(other, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
   decide(now, ANN)
   reconcile(other, now)
   expect(now.replica.conflicts.open).toHaveLength(LIMITS.conflicts)
@@ -147,15 +147,15 @@ test("G13: a list at level 4 rejects conflict records and resolve commands, so t
 
 function addAndDelete(copy: Copy, count: number, session = `t0_${CHI}${++sessions}`): void {
   for (let seq = 1; seq < 2 * count; seq += 2) {
-    copy.give(session, seq, add('bought'))
-    copy.give(session, seq + 1, { type: 'delete', id: `${session}.${seq}` })
+    copy.submit(session, seq, add('bought'))
+    copy.submit(session, seq + 1, { type: 'delete', id: `${session}.${seq}` })
   }
 }
 
 /** A fork in which the old copy has deleted the milk and evicted its tombstone, while the list still has it. */
 function forgotten(level: number): ReturnType<typeof forked> {
   const old = new Copy(SESSIONS, 1_000, level)
-  old.give('t0_base', 1, add('milk'))
+  old.submit('t0_base', 1, add('milk'))
   const now = old.clone()
   commit(old, BEN, { type: 'delete', id: MILK })
   addAndDelete(old, LIMITS.tombstones, 't0_shopping')
@@ -174,7 +174,7 @@ test('G9: a deletion without a tombstone becomes a conflict if the item is edite
   const { old, now } = forgotten(5)
   const late = unionOf(old.replica, now.replica, 0)
   commit(now, ANN, edit('oat milk'))
-  expect(now.unite(old, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
+  expect(now.merge(old, 't0_late', late)).toEqual({ ok: false, reason: 'changed' })
   reconcile(old, now)
   expect(now.texts).toEqual(['oat milk'])
   expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'delete', id: MILK }] }])

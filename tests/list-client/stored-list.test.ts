@@ -10,10 +10,10 @@ import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 /** The item texts that `storedList` reads from this machine. */
-async function copyOf(fixture: Scene, machine: Machine): Promise<readonly string[] | null> {
+async function copyOf(fixture: BrowsersFixture, machine: Machine): Promise<readonly string[] | null> {
   let read: readonly string[] | null | undefined
   void storedList(fixture.options(machine, 'reader'), ROOM).then((list) => (read = list?.items.map(({ text }) => text) ?? null))
   await fixture.until(() => read !== undefined)
@@ -21,18 +21,20 @@ async function copyOf(fixture: Scene, machine: Machine): Promise<readonly string
 }
 
 /** Both vote, and the laptop leads. */
-async function twoMachines(latency = 0): Promise<{ readonly fixture: Scene; readonly laptop: ListClient; readonly phone: ListClient }> {
-  const fixture = await Scene.open(latency)
+async function twoMachines(
+  latency = 0,
+): Promise<{ readonly fixture: BrowsersFixture; readonly laptop: ListClient; readonly phone: ListClient }> {
+  const fixture = await BrowsersFixture.open(latency)
   const { laptop, phone } = await fixture.twoVoters()
   return { fixture, laptop, phone }
 }
 
 test('K9: the stored list includes a command that was agreed a moment ago, on leader and follower', async () => {
   const { fixture, laptop, phone } = await twoMachines()
-  void fixture.give(laptop, add('salt'))
+  void fixture.submit(laptop, add('salt'))
   await fixture.until(() => texts(phone).length === 2)
   expect(await copyOf(fixture, fixture.phone)).toEqual(texts(phone))
-  void fixture.give(phone, add('tea'))
+  void fixture.submit(phone, add('tea'))
   await fixture.until(() => texts(laptop).length === 3)
   laptop.leave()
   expect(await copyOf(fixture, fixture.laptop)).toEqual(texts(laptop))
@@ -60,9 +62,9 @@ test.each([
   const { fixture, laptop, phone } = await twoMachines(5)
   fixture.laptop.net.get('a')!.cut(['b'])
   await fixture.until(() => phone.canForceNewCluster)
-  await fixture.give(laptop, add('bread'))
+  await fixture.submit(laptop, add('bread'))
   expect(await phone.forceNewCluster()).toBe(true)
-  await fixture.give(phone, add('salt'))
+  await fixture.submit(phone, add('salt'))
   fixture.laptop.net.get('a')!.heal()
   const storedThere = ({ isMoving, host }: ListClient): boolean => isMoving && (host.main?.saves.durable.lastIndex ?? 0) >= least
   while (!storedThere(phone) && !storedThere(laptop)) await fixture.pass(1)
@@ -74,16 +76,16 @@ test.each([
 })
 
 test('K9: storedList returns null if the browser has no copy', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   expect(await copyOf(fixture, fixture.phone)).toBe(null)
   await fixture.phone.newcomer('empty')
   expect(await copyOf(fixture, fixture.phone)).toBe(null)
 })
 
 test('K9: storedList reads the journal of a retired node', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   laptop.leave()
   const [record] = await fixture.laptop.registry.nodes(ROOM)
   await fixture.laptop.registry.putNode({ ...record!, retired: true })

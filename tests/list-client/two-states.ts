@@ -83,7 +83,7 @@ export class Copy implements State {
     return facts
   }
 
-  get picture(): string {
+  get summary(): string {
     const { name, items } = this.agreed.view()
     return `${name}: ${items.map(({ text, done, holder = '' }) => text + (done ? '✓' : '') + holder).join(' ')}`
   }
@@ -104,14 +104,14 @@ export interface Fact {
 export type Facts = ReadonlyMap<string, Fact>
 
 /** A random user action. Its indexes are taken modulo what exists. */
-export interface Deed {
+export interface ModelStep {
   readonly who: number
   readonly what: 'add' | 'edit' | 'check' | 'move' | 'take' | 'delete' | 'restore' | 'rename' | 'undo'
   readonly item: number
   readonly other: number
 }
 
-export function perform(copy: Copy, { who, what, item, other }: Deed, sessions: readonly string[]): void {
+export function perform(copy: Copy, { who, what, item, other }: ModelStep, sessions: readonly string[]): void {
   const session = sessions[who % sessions.length]!
   const slots: ItemId[] = []
   for (let slot = copy.agreed.order.first; slot !== null; slot = slot.next) slots.push(slot.item.id)
@@ -135,13 +135,13 @@ export function perform(copy: Copy, { who, what, item, other }: Deed, sessions: 
 }
 
 const KINDS = ['add', 'add', 'edit', 'edit', 'check', 'move', 'take', 'take', 'delete', 'restore', 'rename', 'undo'] as const
-const modelStep: fc.Arbitrary<Deed> = fc.record({
+const modelStep: fc.Arbitrary<ModelStep> = fc.record({
   what: fc.constantFrom(...KINDS),
   who: fc.nat({ max: 2 }),
   item: fc.nat({ max: 5 }),
   other: fc.nat({ max: 7 }),
 })
-export const deeds = (maxLength: number): fc.Arbitrary<readonly Deed[]> => fc.array(modelStep, { maxLength, size: 'max' })
+export const modelSteps = (maxLength: number): fc.Arbitrary<readonly ModelStep[]> => fc.array(modelStep, { maxLength, size: 'max' })
 
 /** The sessions before the fork. In the new cluster the same users have the sessions in `SINCE`. */
 export const BEFORE = ['ada', 'ben', 'chi']

@@ -12,9 +12,9 @@ const edit = (id: string, text: string): Command => ({ type: 'edit', id, revisio
 /** A fork in which both copies have milk. The old copy also has bread, whose author has not yet received the result. */
 function forked(sessions = SESSIONS, level: number = LEVELS.max): { old: Copy; now: Copy } {
   const old = new Copy(sessions, undefined, level)
-  old.give('t0_ada', 1, add('milk'))
+  old.submit('t0_ada', 1, add('milk'))
   const now = old.clone()
-  old.give('t0_ada', 2, add('bread', 't0_ada.1'), 1)
+  old.submit('t0_ada', 2, add('bread', 't0_ada.1'), 1)
   return { old, now }
 }
 
@@ -22,25 +22,25 @@ describe('unionOf', () => {
   test('a merged command is applied once, even if its author resends it and a second tab submits the same union', () => {
     const { old, now } = forked()
     const twice = unionOf(old.replica, now.replica, 0)
-    expect(now.unite(old, 't0_first-tab')).toEqual(OK)
+    expect(now.merge(old, 't0_first-tab')).toEqual(OK)
     expect(now.texts).toEqual(['milk', 'bread'])
-    expect(now.unite(old, 't0_second-tab', twice)).toEqual(OK)
-    expect(now.give('t0_ada', 2, add('bread', 't0_ada.1'), 1)).toEqual({ ok: true, id: 't0_ada.2', revision: 1, overwrote: false })
-    expect(now.give('t0_ada', 3, add('salt', 't0_ada.2'))).toMatchObject({ ok: true })
+    expect(now.merge(old, 't0_second-tab', twice)).toEqual(OK)
+    expect(now.submit('t0_ada', 2, add('bread', 't0_ada.1'), 1)).toEqual({ ok: true, id: 't0_ada.2', revision: 1, overwrote: false })
+    expect(now.submit('t0_ada', 3, add('salt', 't0_ada.2'))).toMatchObject({ ok: true })
     expect(now.texts).toEqual(['milk', 'bread', 'salt'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
   })
 
   test('a union is refused if the same text changed after the comparison, and the next comparison reports a conflict', () => {
     const { old, now } = forked()
-    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    old.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
     const late = unionOf(old.replica, now.replica, 0)
-    now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
-    expect(now.unite(old, 't0_tab', late)).toEqual(CHANGED)
+    now.submit('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
+    expect(now.merge(old, 't0_tab', late)).toEqual(CHANGED)
     expect([now.texts, now.replica.lastSeq('t0_ada')]).toEqual([['soy milk'], 1])
     const again = unionOf(old.replica, now.replica, 0)
     expect(again.conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk' }] }])
-    expect(now.unite(old, 't0_tab-2', again)).toEqual(OK)
+    expect(now.merge(old, 't0_tab-2', again)).toEqual(OK)
     expect(now.texts).toEqual(['soy milk', 'bread'])
   })
 
@@ -51,38 +51,38 @@ describe('unionOf', () => {
     ['deletes', { type: 'delete', id: 't0_ada.1' }],
   ])('a union that deletes an item is refused if a user %s that item after the comparison', (does, command) => {
     const { old, now } = forked()
-    now.unite(old, 't0_tab')
-    old.give('t0_ada', 3, { type: 'delete', id: 't0_ada.1' })
+    now.merge(old, 't0_tab')
+    old.submit('t0_ada', 3, { type: 'delete', id: 't0_ada.1' })
     const late = unionOf(old.replica, now.replica, 0)
     expect(late.conflicts).toEqual([])
-    now.give('t0_ben', 1, command)
-    expect(now.unite(old, 't0_tab-2', late)).toEqual(CHANGED)
+    now.submit('t0_ben', 1, command)
+    expect(now.merge(old, 't0_tab-2', late)).toEqual(CHANGED)
     const again = unionOf(old.replica, now.replica, 0)
     const deletes = [{ what: 'presence', use: [{ type: 'delete', id: 't0_ada.1' }] }]
     expect(again.conflicts).toMatchObject(does === 'deletes' ? [] : deletes)
-    expect(now.unite(old, 't0_tab-3', again)).toEqual(OK)
+    expect(now.merge(old, 't0_tab-3', again)).toEqual(OK)
     expect(now.texts).toHaveLength(does === 'deletes' ? 1 : 2)
   })
 
   test('reports a conflict if one edit was applied in the old copy but refused in the new one, even after later edits', () => {
     const { old, now } = forked(SESSIONS, 4)
-    now.unite(old, 't0_tab')
+    now.merge(old, 't0_tab')
     // The item is deleted only in the new copy when the edit arrives, so the edit takes effect only in the old one.
-    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
-    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)
-    expect(now.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)).toEqual({ ok: false, reason: 'deleted' })
-    now.give('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
-    now.give('t0_ben', 3, edit('t0_ada.1', 'soy milk'))
+    now.submit('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    old.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)
+    expect(now.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'), 1)).toEqual({ ok: false, reason: 'deleted' })
+    now.submit('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
+    now.submit('t0_ben', 3, edit('t0_ada.1', 'soy milk'))
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [{ what: 'text', use: [{ text: 'oat milk' }] }] })
   })
 
   test('a conflict that a guest did not store is found again by the next comparison of the same copy', () => {
     const { old, now } = forked(SESSIONS, 4)
-    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
-    old.give('t0_ada', 4, add('salt', 't0_ada.2'))
-    now.give('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
+    old.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    old.submit('t0_ada', 4, add('salt', 't0_ada.2'))
+    now.submit('t0_ben', 1, edit('t0_ada.1', 'soy milk'))
     const ofGuest = unionOf(old.replica, now.replica, 0, true)
-    expect(now.unite(old, 't0_guest', ofGuest)).toEqual(OK)
+    expect(now.merge(old, 't0_guest', ofGuest)).toEqual(OK)
     expect(now.texts).toEqual(['soy milk', 'bread', 'salt'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: ofGuest.conflicts })
     expect(ofGuest.conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk' }] }])
@@ -90,10 +90,10 @@ describe('unionOf', () => {
 
   test('reports a conflict if the same edit merged into different texts in the two copies', () => {
     const { old, now } = forked()
-    now.unite(old, 't0_tab')
-    old.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
+    now.merge(old, 't0_tab')
+    old.submit('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
     const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
-    for (const copy of [old, now]) copy.give('t0_chi', 1, late)
+    for (const copy of [old, now]) copy.submit('t0_chi', 1, late)
     expect([old.texts[0], now.texts[0]]).toEqual(['oat milk, 2 bottles', 'milk, 2 bottles'])
     expect(unionOf(old.replica, now.replica, 0).conflicts).toMatchObject([{ what: 'text', use: [{ text: 'oat milk, 2 bottles' }] }])
   })
@@ -101,50 +101,53 @@ describe('unionOf', () => {
   test.each([
     ['changed', { type: 'edit', id: 't0_ada.1', revision: 2, was: 'milk, 2 bottles', text: 'milk, 3 bottles' }, 'text'],
     ['deleted', { type: 'delete', id: 't0_ada.1' }, 'presence'],
-  ] as const)('reports a conflict if a shared edit was merged with other words in the new copy and then %s in the old one', (_, later, what) => {
-    const { old, now } = forked()
-    now.unite(old, 't0_tab')
-    now.give('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
-    const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
-    for (const copy of [old, now]) copy.give('t0_chi', 1, late)
-    const before = now.clone()
-    old.give('t0_ada', 3, later)
-    now.unite(old, 't0_tab-2')
-    expect(now.texts[0]).toBe('oat milk, 2 bottles')
-    expect(unionOf(old.replica, before.replica, 0).conflicts).toMatchObject([
-      { what, use: [later.type === 'edit' ? { text: later.text } : later] },
-    ])
-  })
+  ] as const)(
+    'reports a conflict if a shared edit was merged with other words in the new copy and then %s in the old one',
+    (_, later, what) => {
+      const { old, now } = forked()
+      now.merge(old, 't0_tab')
+      now.submit('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'oat milk' })
+      const late = { type: 'edit', id: 't0_ada.1', revision: 1, was: 'milk', text: 'milk, 2 bottles' } as const
+      for (const copy of [old, now]) copy.submit('t0_chi', 1, late)
+      const before = now.clone()
+      old.submit('t0_ada', 3, later)
+      now.merge(old, 't0_tab-2')
+      expect(now.texts[0]).toBe('oat milk, 2 bottles')
+      expect(unionOf(old.replica, before.replica, 0).conflicts).toMatchObject([
+        { what, use: [later.type === 'edit' ? { text: later.text } : later] },
+      ])
+    },
+  )
 
   test("an item deleted in both copies gets the old copy's newest contents, which a later restore shows", () => {
     const { old, now } = forked()
-    old.give('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
-    old.give('t0_ada', 4, { type: 'check', id: 't0_ada.1', done: true })
-    old.give('t0_ada', 5, { type: 'delete', id: 't0_ada.1' })
-    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
-    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    old.submit('t0_ada', 3, edit('t0_ada.1', 'oat milk'))
+    old.submit('t0_ada', 4, { type: 'check', id: 't0_ada.1', done: true })
+    old.submit('t0_ada', 5, { type: 'delete', id: 't0_ada.1' })
+    now.submit('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    expect(now.merge(old, 't0_tab')).toEqual(OK)
     expect(now.texts).toEqual(['bread'])
     expect(unionOf(old.replica, now.replica, 0)).toMatchObject({ commands: [], conflicts: [] })
-    now.give('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
+    now.submit('t0_ben', 2, { type: 'restore', id: 't0_ada.1' })
     expect(now.texts).toEqual(['bread', 'oat milk✓'])
   })
 
   test('a union succeeds even if its deletion evicts the tombstone that one of its additions uses as an anchor', () => {
     const { old, now } = forked()
-    now.unite(old, 't0_tab')
-    for (let seq = 1; seq <= LIMITS.tombstones; seq++) now.give('t0_chi', seq, add('x'))
+    now.merge(old, 't0_tab')
+    for (let seq = 1; seq <= LIMITS.tombstones; seq++) now.submit('t0_chi', seq, add('x'))
     const other = now.clone()
-    now.give('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
-    for (let seq = 1; seq < LIMITS.tombstones; seq++) now.give('t0_ben', seq + 1, { type: 'delete', id: `t0_chi.${seq}` })
-    other.give('t0_dov', 1, add('salt', 't0_ada.1'))
-    other.give('t0_dov', 2, { type: 'delete', id: 't0_ada.2' })
-    expect(now.unite(other, 't0_tab-2')).toEqual(OK)
+    now.submit('t0_ben', 1, { type: 'delete', id: 't0_ada.1' })
+    for (let seq = 1; seq < LIMITS.tombstones; seq++) now.submit('t0_ben', seq + 1, { type: 'delete', id: `t0_chi.${seq}` })
+    other.submit('t0_dov', 1, add('salt', 't0_ada.1'))
+    other.submit('t0_dov', 2, { type: 'delete', id: 't0_ada.2' })
+    expect(now.merge(other, 't0_tab-2')).toEqual(OK)
     expect(now.texts).toEqual(['x', 'salt'])
   })
 
   test('a large union is split into parts and applied atomically with the last one, also across snapshot restores', () => {
     const { old, now } = forked()
-    for (let seq = 3; seq < 700; seq++) old.give('t0_ada', seq, add(`item ${seq}`), 1)
+    for (let seq = 3; seq < 700; seq++) old.submit('t0_ada', seq, add(`item ${seq}`), 1)
     const { commands } = unionOf(old.replica, now.replica, 0)
     expect(commands.length).toBeGreaterThan(5)
     for (const [at, bytes] of commands.entries()) {
@@ -155,12 +158,12 @@ describe('unionOf', () => {
     }
     expect(now.texts).toEqual(old.texts)
     // The author of every command can still get its result.
-    expect(now.give('t0_ada', 699, add('item 699'), 1)).toMatchObject({ ok: true, id: 't0_ada.699' })
+    expect(now.submit('t0_ada', 699, add('item 699'), 1)).toMatchObject({ ok: true, id: 't0_ada.699' })
   })
 
   test('a union changes nothing if one of its parts is missing or was evicted', () => {
     const { old, now } = forked()
-    for (let seq = 3; seq < 400; seq++) old.give('t0_ada', seq, add(`item ${seq}`))
+    for (let seq = 3; seq < 400; seq++) old.submit('t0_ada', seq, add(`item ${seq}`))
     const { commands } = unionOf(old.replica, now.replica, 0)
     expect(now.commit('t0_late', 1, commands.at(-1)!)).toEqual(CHANGED)
     expect(now.commit('t0_tab', 1, commands[0]!)).toEqual(OK)
@@ -174,41 +177,41 @@ describe('unionOf', () => {
     const { old, now } = forked(limits)
     old.pass(9_000)
     const newerSession = `t${Math.floor(old.replica.time + 8_000).toString(36)}_ben`
-    old.give(newerSession, 1, add('tent'), 0)
-    now.give('t0_chi', 1, add('stove'))
-    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    old.submit(newerSession, 1, add('tent'), 0)
+    now.submit('t0_chi', 1, add('stove'))
+    expect(now.merge(old, 't0_tab')).toEqual(OK)
     expect(now.replica.time).toBeGreaterThan(9_000)
-    expect(now.give(newerSession, 1, add('tent'), 0)).toMatchObject({ ok: true, id: `${newerSession}.1` })
-    expect(now.give(newerSession, 2, add('rope'))).toMatchObject({ ok: true })
+    expect(now.submit(newerSession, 1, add('tent'), 0)).toMatchObject({ ok: true, id: `${newerSession}.1` })
+    expect(now.submit(newerSession, 2, add('rope'))).toMatchObject({ ok: true })
     expect([now.replica.isExpired('t0_chi'), now.replica.lastSeq('t0_chi')]).toEqual([false, 1])
     expect(now.texts.toSorted()).toEqual(['bread', 'milk', 'rope', 'stove', 'tent'])
   })
 
   test('an addition that would exceed the item limit becomes a conflict', () => {
     const { old, now } = forked()
-    for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
+    for (let seq = 1; seq < LIMITS.items; seq++) now.submit('t0_chi', seq, add('x'))
     const union = unionOf(old.replica, now.replica, 0)
     expect(union.conflicts).toMatchObject([{ what: 'presence', use: [{ type: 'add', after: 't0_ada.1', text: 'bread' }] }])
-    expect(now.unite(old, 't0_tab', union)).toEqual(OK)
+    expect(now.merge(old, 't0_tab', union)).toEqual(OK)
     expect(now.replica.agreed.size).toBe(LIMITS.items)
   })
 
   test('two additions with the same text become conflicts with different ids', () => {
     const { old, now } = forked()
-    old.give('t0_ada', 3, add('bread', 't0_ada.1'))
-    for (let seq = 1; seq < LIMITS.items; seq++) now.give('t0_chi', seq, add('x'))
+    old.submit('t0_ada', 3, add('bread', 't0_ada.1'))
+    for (let seq = 1; seq < LIMITS.items; seq++) now.submit('t0_chi', seq, add('x'))
     const ids = unionOf(old.replica, now.replica, 0).conflicts.map(({ id }) => id)
     expect([ids.length, new Set(ids).size]).toEqual([2, 2])
   })
 
   test("C20: a union preserves the timestamps from the old copy's history", () => {
     const { old, now } = forked()
-    old.give('t0_ada', 3, { ...edit('t0_ada.1', 'oat milk'), at: 700 })
-    old.give('t0_ada', 4, { ...add('salt', 't0_ada.2'), at: 710 })
-    old.give('t0_ada', 5, { type: 'check', id: 't0_ada.4', done: true, at: 720 })
-    old.give('t0_ada', 6, { ...edit('t0_ada.4', 'sea salt'), at: 730 })
-    now.give('t0_ben', 1, { ...add('rope'), at: 900 })
-    expect(now.unite(old, 't0_tab')).toEqual(OK)
+    old.submit('t0_ada', 3, { ...edit('t0_ada.1', 'oat milk'), at: 700 })
+    old.submit('t0_ada', 4, { ...add('salt', 't0_ada.2'), at: 710 })
+    old.submit('t0_ada', 5, { type: 'check', id: 't0_ada.4', done: true, at: 720 })
+    old.submit('t0_ada', 6, { ...edit('t0_ada.4', 'sea salt'), at: 730 })
+    now.submit('t0_ben', 1, { ...add('rope'), at: 900 })
+    expect(now.merge(old, 't0_tab')).toEqual(OK)
     const { past } = now.replica.agreed
     expect(past!.of('t0_ada.1')).toEqual([{ item: 't0_ada.1', did: 'edited', by: 't0_ada.3', at: 700, was: 'milk' }])
     expect(past!.of('t0_ada.4')).toEqual([
@@ -222,9 +225,9 @@ describe('unionOf', () => {
     const { old, now } = forked()
     const texts = ['oat milk', 'soy milk', 'rice milk']
     for (const id of ['t0_ada.1', 't0_ada.2'])
-      texts.forEach((text, n) => old.give(`t0_${id.at(-1)}${n}`, 1, { ...edit(id, text), at: 700 + 10 * n }))
-    now.give('t0_ben', 1, { type: 'check', id: 't0_ada.1', done: true })
-    expect(now.unite(old, 't0_tab')).toEqual(OK)
+      texts.forEach((text, n) => old.submit(`t0_${id.at(-1)}${n}`, 1, { ...edit(id, text), at: 700 + 10 * n }))
+    now.submit('t0_ben', 1, { type: 'check', id: 't0_ada.1', done: true })
+    expect(now.merge(old, 't0_tab')).toEqual(OK)
     expect(now.texts).toEqual(['rice milk✓', 'rice milk'])
     const editsOf = (id: string) => now.replica.agreed.past!.of(id).flatMap(({ at, was }) => (was === null ? [] : `${at} ${was}`))
     expect(editsOf('t0_ada.1')).toEqual(['700 milk', '710 oat milk', '720 soy milk'])

@@ -5,7 +5,7 @@ import { LEVELS } from '../../shared/limits.ts'
 import { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 
-export class Scene {
+export class ListFixture {
   list = new List()
   readonly #seqs = new Map<string, number>()
   /** The undo of each command that changed something, the newest last. */
@@ -31,9 +31,9 @@ export class Scene {
     const id = this.#next(person)
     const redo = inverse(this.list, undo, id)!
     this.list.apply(LEVELS.max, undo, { id })
-    const undone = this.picture
+    const undone = this.summary
     this.list.apply(LEVELS.max, redo, { id: this.#next(person) })
-    return { undone, redone: this.picture }
+    return { undone, redone: this.summary }
   }
 
   add(person: string, text: string, after: Anchor = 'end'): ItemId {
@@ -43,7 +43,7 @@ export class Scene {
   }
 
   /** The name if there is one, then the items: `bread milk✓`. */
-  get picture(): string {
+  get summary(): string {
     const { name, items } = this.list.view()
     const row = items.map((item) => item.text + (item.done ? '✓' : '')).join(' ')
     return name === '' ? row : `${name}: ${row}`

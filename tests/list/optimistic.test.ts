@@ -7,14 +7,14 @@ import type { Pending } from '../../shared/list/optimistic.ts'
 import { snapshot } from '../../shared/list/snapshot.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { anyCommand } from './arbitrary.ts'
-import { Scene } from './fixture.ts'
+import { ListFixture } from './fixture.ts'
 
 function mine(...commands: readonly Command[]): readonly Pending[] {
   return commands.map((command, at) => ({ session: 'me', seq: at + 1, command }))
 }
 
-function breadAndMilk(): Scene {
-  const fixture = new Scene()
+function breadAndMilk(): ListFixture {
+  const fixture = new ListFixture()
   fixture.add('ben', 'bread')
   fixture.add('ben', 'milk')
   return fixture

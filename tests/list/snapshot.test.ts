@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest'
 import type { Command } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { readResult, restore, snapshot } from '../../shared/list/snapshot.ts'
-import { Scene } from './fixture.ts'
+import { ListFixture } from './fixture.ts'
 
-function fixture(): Scene {
-  const fixture = new Scene()
+function fixture(): ListFixture {
+  const fixture = new ListFixture()
   const bread = fixture.add('ada', 'bread')
   const milk = fixture.add('ada', 'milk')
   fixture.do('ben', { type: 'rename', name: 'Food' })

@@ -1,13 +1,13 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { anyPlainCommand } from './arbitrary.ts'
-import { Scene } from './fixture.ts'
+import { ListFixture } from './fixture.ts'
 
 const no = (reason: string) => ({ ok: false, reason })
 const yes = expect.objectContaining({ ok: true })
 
-function breadAndMilk(): Scene {
-  const fixture = new Scene()
+function breadAndMilk(): ListFixture {
+  const fixture = new ListFixture()
   fixture.add('ben', 'bread')
   fixture.add('ben', 'milk')
   return fixture
@@ -24,13 +24,13 @@ describe("undo and redo of a user's own commands", () => {
     ['a name', { type: 'rename', name: 'Food' }, 'Food: bread milk'],
   ] as const)('undo reverts %s, and redo applies it again', (_, command, done) => {
     const fixture = breadAndMilk()
-    const before = fixture.picture
+    const before = fixture.summary
     expect(fixture.do('ada', command)).toEqual(yes)
-    expect(fixture.picture).toBe(done)
+    expect(fixture.summary).toBe(done)
     expect(fixture.undoAndRedo('ada')).toEqual({ undone: before, redone: done })
     fixture.undo('ada')
     // The redo was not added to the undo steps, so this undoes the same command again, as if nothing had happened in between.
-    expect(fixture.picture).toBe(before)
+    expect(fixture.summary).toBe(before)
   })
 
   test('several commands on one item are undone one by one, newest first', () => {
@@ -40,7 +40,7 @@ describe("undo and redo of a user's own commands", () => {
     fixture.do('ada', { type: 'move', id: jam, after: null })
     fixture.do('ada', { type: 'edit', id: jam, revision: 2, text: 'two jars' })
     const pictures: string[] = []
-    while (fixture.undo('ada') !== null) pictures.push(fixture.picture)
+    while (fixture.undo('ada') !== null) pictures.push(fixture.summary)
     expect(pictures).toEqual(['plum jam bread milk', 'bread milk plum jam', 'bread milk jam', 'bread milk'])
   })
 
@@ -71,9 +71,9 @@ describe("undo after other users' changes", () => {
     const fixture = breadAndMilk()
     fixture.do('ada', mine)
     fixture.do('chi', theirs)
-    const picture = fixture.picture
+    const picture = fixture.summary
     expect(fixture.undo('ada')).toEqual(no('changed'))
-    expect(fixture.picture).toBe(picture)
+    expect(fixture.summary).toBe(picture)
   })
 
   test('the undo of a tick is refused if another user removed the tick and set it again', () => {
@@ -82,7 +82,7 @@ describe("undo after other users' changes", () => {
     fixture.do('chi', { type: 'check', id: 'ben.1', done: false })
     fixture.do('chi', { type: 'check', id: 'ben.1', done: true })
     expect(fixture.undo('ada')).toEqual(no('changed'))
-    expect(fixture.picture).toBe('bread✓ milk')
+    expect(fixture.summary).toBe('bread✓ milk')
   })
 
   test('the undo of an add is refused if another user has changed the item', () => {
@@ -90,7 +90,7 @@ describe("undo after other users' changes", () => {
     const jam = fixture.add('ada', 'jam')
     fixture.do('chi', { type: 'check', id: jam, done: true })
     expect(fixture.undo('ada')).toEqual(no('changed'))
-    expect(fixture.picture).toBe('bread milk jam✓')
+    expect(fixture.summary).toBe('bread milk jam✓')
   })
 
   test('an undo succeeds if other users changed only other properties of the item', () => {
@@ -99,7 +99,7 @@ describe("undo after other users' changes", () => {
     fixture.do('chi', { type: 'check', id: 'ben.1', done: true })
     fixture.do('chi', { type: 'move', id: 'ben.1', after: 'end' })
     expect(fixture.undo('ada')).toEqual(yes)
-    expect(fixture.picture).toBe('milk bread✓')
+    expect(fixture.summary).toBe('milk bread✓')
   })
 
   test("undoing an edit restores the other user's text that it replaced, and the next undo is refused", () => {
@@ -108,9 +108,9 @@ describe("undo after other users' changes", () => {
     fixture.do('chi', { type: 'edit', id: 'ben.1', revision: 2, text: 'rolls' })
     fixture.do('ada', { type: 'edit', id: 'ben.1', revision: 3, text: 'toast' })
     expect(fixture.undo('ada')).toEqual(yes)
-    expect(fixture.picture).toBe('rolls milk')
+    expect(fixture.summary).toBe('rolls milk')
     expect(fixture.undo('ada')).toEqual(no('changed'))
-    expect(fixture.picture).toBe('rolls milk')
+    expect(fixture.summary).toBe('rolls milk')
   })
 
   test('an undo is refused if the item has been deleted since', () => {
@@ -154,8 +154,8 @@ describe('undoing everything', () => {
   })
 })
 
-function five(): Scene {
-  const fixture = new Scene()
+function five(): ListFixture {
+  const fixture = new ListFixture()
   fixture.do('ben', { type: 'rename', name: 'Five' })
   for (const name of ['one', 'two', 'three', 'four', 'five']) fixture.add('ben', name)
   return fixture
@@ -164,7 +164,7 @@ function five(): Scene {
 type Properties = ReadonlyMap<string, { readonly value: unknown; readonly by: string }>
 
 /** For every item, each value that can be set separately, and the command that set it. */
-function propertiesOf({ list }: Scene): Properties {
+function propertiesOf({ list }: ListFixture): Properties {
   const all = new Map<string, { value: unknown; by: string }>([['name', { value: list.name, by: list.namedBy ?? '' }]])
   for (let slot = list.order.first; slot !== null; slot = slot.next) {
     const values = { text: slot.item.text, done: slot.item.done, place: null, presence: slot.deleted }

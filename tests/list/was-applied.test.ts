@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Command } from '../../shared/list/commands.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { List } from '../../shared/list/list.ts'
-import { traceOf } from '../../shared/list/was-applied.ts'
+import { inferResult } from '../../shared/list/was-applied.ts'
 
 const MILK: Command = { type: 'add', after: null, text: 'milk' }
 const EGGS: Command = { type: 'add', after: 'a.1', text: 'eggs' }
@@ -25,9 +25,9 @@ const CHANGES: readonly Command[] = [
 
 describe('C16: inferring from the list whether a command was applied', () => {
   test('an add counts as applied if its item exists, even as a tombstone', () => {
-    expect(traceOf(listOf(MILK), MILK, 'a.1')).toEqual({ ok: true, id: 'a.1', revision: 1, overwrote: false })
-    expect(traceOf(listOf(MILK, { type: 'delete', id: 'a.1' }), MILK, 'a.1')).toMatchObject({ ok: true })
-    expect(traceOf(listOf(MILK), MILK, 'b.1')).toEqual(UNKNOWN)
+    expect(inferResult(listOf(MILK), MILK, 'a.1')).toEqual({ ok: true, id: 'a.1', revision: 1, overwrote: false })
+    expect(inferResult(listOf(MILK, { type: 'delete', id: 'a.1' }), MILK, 'a.1')).toMatchObject({ ok: true })
+    expect(inferResult(listOf(MILK), MILK, 'b.1')).toEqual(UNKNOWN)
   })
 
   test("an add's result is unknown once its item's tombstone is evicted", () => {
@@ -36,15 +36,15 @@ describe('C16: inferring from the list whether a command was applied', () => {
       list.apply(1, { type: 'add', after: null, text: `${n}` }, { id: `b.${n}` })
       list.apply(1, { type: 'delete', id: `b.${n}` }, { id: `c.${n}` })
     }
-    expect(traceOf(list, MILK, 'a.1')).toEqual(UNKNOWN)
+    expect(inferResult(list, MILK, 'a.1')).toEqual(UNKNOWN)
   })
 
   test.each(CHANGES)('a $type command counts as applied until another command sets the same value', (change) => {
     const list = listOf(MILK, EGGS)
-    expect(traceOf(list, change, 'b.1')).toEqual(UNKNOWN)
+    expect(inferResult(list, change, 'b.1')).toEqual(UNKNOWN)
     list.apply(1, change, { id: 'b.1' })
-    expect(traceOf(list, change, 'b.1')).toMatchObject({ ok: true, overwrote: false })
-    expect(traceOf(list, change, 'b.2'), 'another command set this value').toEqual(UNKNOWN)
+    expect(inferResult(list, change, 'b.1')).toMatchObject({ ok: true, overwrote: false })
+    expect(inferResult(list, change, 'b.2'), 'another command set this value').toEqual(UNKNOWN)
     const over: Record<string, Command> = {
       edit: { type: 'edit', id: 'a.1', revision: 2, text: 'soy milk' },
       check: { type: 'check', id: 'a.1', done: false },
@@ -53,11 +53,11 @@ describe('C16: inferring from the list whether a command was applied', () => {
       rename: { type: 'rename', name: 'Alps' },
     }
     list.apply(1, over[change.type]!, { id: 'c.1' })
-    expect(traceOf(list, change, 'b.1')).toEqual(UNKNOWN)
-    expect(traceOf(list, over[change.type]!, 'c.1')).toMatchObject({ ok: true })
+    expect(inferResult(list, change, 'b.1')).toEqual(UNKNOWN)
+    expect(inferResult(list, over[change.type]!, 'c.1')).toMatchObject({ ok: true })
   })
 
   test("a skip command's result is always skipped", () => {
-    expect(traceOf(listOf(MILK), { type: 'skip' }, 'b.1')).toEqual({ ok: false, reason: 'skipped' })
+    expect(inferResult(listOf(MILK), { type: 'skip' }, 'b.1')).toEqual({ ok: false, reason: 'skipped' })
   })
 })

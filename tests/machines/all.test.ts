@@ -1,3 +1,3 @@
-import { playOnMachines } from './play.ts'
+import { runMachineScenarios } from './play.ts'
 
-playOnMachines(() => true)
+runMachineScenarios(() => true)

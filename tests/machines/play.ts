@@ -2,15 +2,15 @@
 import { afterAll, afterEach, describe, test } from 'vitest'
 import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
-import type { SiteApart } from '../support/site.ts'
+import type { SiteProcess } from '../support/site.ts'
 import type { TestEnvironment } from '../support/environment.ts'
-import { HOSTS, machineScenes, type Place } from './scenarios.ts'
-import { stageOn } from './environment.ts'
+import { HOSTS, machineScenarios, type NetworkSetup } from './scenarios.ts'
+import { environmentOn } from './environment.ts'
 import { startTurn } from './turn.ts'
-import { whyNoMachines, Wires } from './wires.ts'
+import { whyNoMachines, VirtualNetwork } from './wires.ts'
 
 /** The extra program that each network setup runs on the server's host. */
-const EXTRA_PROGRAM: { readonly [place in Place]: string | null } = {
+const EXTRA_PROGRAM: { readonly [place in NetworkSetup]: string | null } = {
   'one network': null,
   subnets: 'turnserver',
   'subnets, and a wrong TURN password': 'turnserver',
@@ -19,15 +19,15 @@ const EXTRA_PROGRAM: { readonly [place in Place]: string | null } = {
 }
 
 interface Machines {
-  readonly place: Place
-  readonly wires: Wires
+  readonly place: NetworkSetup
+  readonly wires: VirtualNetwork
   readonly environment: TestEnvironment
-  site(this: void): SiteApart
+  site(this: void): SiteProcess
   close(): Promise<void>
 }
 
 /** `isWanted` selects the scenarios to run. */
-export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
+export function runMachineScenarios(isWanted: (isQuick: boolean) => boolean): void {
   const why = whyNoMachines()
   describe.skipIf(why !== null)(`browsers on separate hosts${why === null ? '' : ` (skipped: ${why})`}`, () => {
     let machines: Machines | null = null
@@ -39,7 +39,7 @@ export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
     // The scenarios share the browsers. Faults are removed after each one, except a delay, which needs new hosts.
     afterEach(() => (machines?.wires.isSlow === true ? end() : machines?.wires.heal()))
     afterAll(end)
-    for (const { title, isQuick, place = 'one network', play } of machineScenes) {
+    for (const { title, isQuick, place = 'one network', play } of machineScenarios) {
       if (!isWanted(isQuick)) continue
       const program = EXTRA_PROGRAM[place]
       const isMissing = program !== null && findProgram(program) === null
@@ -53,11 +53,12 @@ export function playOnMachines(isWanted: (isQuick: boolean) => boolean): void {
   })
 }
 
-function machinesAt(place: Place): Machines {
-  const wires = new Wires(HOSTS, place === 'one network' ? 'one' : 'apart')
-  const turn = EXTRA_PROGRAM[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
+function machinesAt(place: NetworkSetup): Machines {
+  const wires = new VirtualNetwork(HOSTS, place === 'one network' ? 'one' : 'apart')
+  const turn =
+    EXTRA_PROGRAM[place] !== 'turnserver' ? null : startTurn(wires, 'server', place === 'subnets' ? 'right password' : 'wrong password')
   const startProxy = place === 'behind nginx' ? startNginx : place === 'behind Caddy' ? startCaddy : null
-  const [environment, site] = stageOn(wires, turn?.settings ?? {}, startProxy)
+  const [environment, site] = environmentOn(wires, turn?.settings ?? {}, startProxy)
   return {
     place,
     wires,

@@ -1,29 +1,29 @@
 /** End-to-end scenarios between separate hosts, with faults in their network. */
 import { expect } from 'vitest'
 import { KEEPER_LIMITS } from '../../server/keeper/keeper.ts'
-import { leftBehind, nobodyThere, pockets, serverKilled, twoAges } from '../support/available.ts'
+import { newcomerWithoutLeader, keeperAlone, frozenPhones, serverKilled, mixedVersionsWithoutLeader } from '../support/available.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { keepIt, untilServerLeads } from '../support/keep-it.ts'
-import { keepWords, wordsOf } from '../support/said-words.ts'
-import { AWAY } from '../support/offline-environment.ts'
-import type { SiteApart } from '../support/site.ts'
+import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
+import { recordNotices, recordedNotices } from '../support/said-words.ts'
+import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
+import type { SiteProcess } from '../support/site.ts'
 import type { Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import type { Wires } from './wires.ts'
+import type { VirtualNetwork } from './wires.ts'
 
 /**
  * The network setup. In all but the first, hosts reach only the server's host. With `subnets` that host runs coturn; behind a proxy it
  * exposes only the proxy's ports.
  */
-export type Place = 'one network' | 'subnets' | 'subnets, and a wrong TURN password' | 'behind nginx' | 'behind Caddy'
+export type NetworkSetup = 'one network' | 'subnets' | 'subnets, and a wrong TURN password' | 'behind nginx' | 'behind Caddy'
 
 interface MachineScenario {
   readonly title: string
   /** True if the scenario runs with the normal suite. The others run only with `npm run machines`. */
   readonly isQuick: boolean
   /** Defaults to `one network`. */
-  readonly place?: Place
-  readonly play: (scenario: Scenario, network: Wires, site: SiteApart) => Promise<void>
+  readonly place?: NetworkSetup
+  readonly play: (scenario: Scenario, network: VirtualNetwork, site: SiteProcess) => Promise<void>
 }
 
 const THREE = ['a', 'b', 'c'] as const
@@ -52,7 +52,11 @@ async function isRelayed(tab: Tab): Promise<boolean> {
   return (await tab.page.getByRole('row').filter({ hasText: RELAYED }).count()) > 0
 }
 
-async function expectRelayDuring(scenario: Scenario, apart: (leader: string, follower: string) => void, network: Wires): Promise<void> {
+async function expectRelayDuring(
+  scenario: Scenario,
+  apart: (leader: string, follower: string) => void,
+  network: VirtualNetwork,
+): Promise<void> {
   const tabs = await scenario.cluster(THREE, 'Apart')
   const [leader, follower] = await roles(scenario, tabs)
   await follower.cluster.click()
@@ -67,15 +71,15 @@ async function expectRelayDuring(scenario: Scenario, apart: (leader: string, fol
 /** Messages that would be false for tabs that can reach each other, however slowly. */
 const FALSE_ALARMS = /Nobody with this list|your networks keep you apart|cannot reach others|No way to the others/
 
-const slow = (title: string, degrade: (network: Wires) => Promise<void> | void): MachineScenario => ({
+const slow = (title: string, degrade: (network: VirtualNetwork) => Promise<void> | void): MachineScenario => ({
   title,
   isQuick: false,
   async play(scenario, network) {
     await degrade(network)
-    for (const host of THREE) await keepWords((await scenario.environment.machine(host)).context)
+    for (const host of THREE) await recordNotices((await scenario.environment.machine(host)).context)
     const tabs = await scenario.cluster(THREE, 'Slow')
     await allEdit(scenario, tabs, 'first')
-    for (const { page } of tabs) expect(await wordsOf(page)).not.toMatch(FALSE_ALARMS)
+    for (const { page } of tabs) expect(await recordedNotices(page)).not.toMatch(FALSE_ALARMS)
     const [leader, ...others] = await roles(scenario, tabs)
     await leader.close()
     await allEdit(scenario, others, 'without a leader')
@@ -87,7 +91,7 @@ const delayed = (ms: number): MachineScenario =>
     for (const host of THREE) await network.delay(host, ms)
   })
 
-export const machineScenes: readonly MachineScenario[] = [
+export const machineScenarios: readonly MachineScenario[] = [
   {
     title: 'N7: a leader and a follower that cannot reach each other are relayed by the third host',
     isQuick: true,
@@ -96,15 +100,15 @@ export const machineScenes: readonly MachineScenario[] = [
   {
     title: 'N7: the third host relays when packets from the leader to a follower are dropped in one direction only',
     isQuick: false,
-    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.deafen(follower, leader), network),
+    play: (scenario, network) => expectRelayDuring(scenario, (leader, follower) => network.blockIncoming(follower, leader), network),
   },
   {
     title: 'A17: with a keeper, one host can edit alone, and a host that joins later gets all edits',
     isQuick: false,
     async play(scenario, network) {
-      scenario.expectTrouble(AWAY)
+      scenario.allowErrors(SERVER_DOWN_ERRORS)
       const [a, b] = (await scenario.cluster(['a', 'b'], 'Kept')) as readonly [Tab, Tab]
-      await keepIt(a)
+      await enableKeeper(a)
       await untilServerLeads(scenario, b)
       network.unplug('a')
       await b.add('Tent')
@@ -124,16 +128,16 @@ export const machineScenes: readonly MachineScenario[] = [
     title: 'the followers continue when the leader is unplugged during edits, and no edit is lost once it is back',
     isQuick: true,
     async play(scenario, network) {
-      scenario.expectTrouble(AWAY)
+      scenario.allowErrors(SERVER_DOWN_ERRORS)
       const tabs = await scenario.cluster(THREE, 'Cable')
       const [leader, ...others] = await roles(scenario, tabs)
-      for (const tab of tabs) await tab.pour(tab.name)
+      for (const tab of tabs) await tab.startLoad(tab.name)
       await scenario.until('edits are agreed', async () => tabs.every(({ agreed }) => agreed.length > 5))
       network.unplug(hostOf(leader))
       const before = others.map(({ agreed }) => agreed.length)
       await scenario.until('the others go on', async () => others.every(({ agreed }, i) => agreed.length > before[i]! + 5))
       network.plug(hostOf(leader))
-      for (const tab of tabs) await tab.stopPouring()
+      for (const tab of tabs) await tab.stopLoad()
       const texts = await scenario.agree(tabs)
       for (const tab of tabs) expect(texts).toEqual(expect.arrayContaining([...tab.agreed]))
       expect(new Set(texts).size).toBe(texts.length)
@@ -156,7 +160,7 @@ export const machineScenes: readonly MachineScenario[] = [
     title: 'tabs keep editing while the server is unplugged, and a tab that was reloaded meanwhile rejoins afterwards',
     isQuick: false,
     async play(scenario, network) {
-      scenario.expectTrouble(AWAY)
+      scenario.allowErrors(SERVER_DOWN_ERRORS)
       const tabs = await scenario.cluster(THREE, 'Server')
       await allEdit(scenario, tabs, 'before')
       const [reloaded, ...others] = await roles(scenario, tabs)
@@ -167,7 +171,7 @@ export const machineScenes: readonly MachineScenario[] = [
       network.plug('server')
       await loading
       await scenario.until('the page is there again', async () => (await reloaded.page.goto(link))?.ok() !== false)
-      await scenario.seated(tabs)
+      await scenario.untilJoined(tabs)
       await allEdit(scenario, tabs, 'after')
     },
   },
@@ -202,19 +206,21 @@ export const machineScenes: readonly MachineScenario[] = [
       }
     },
   },
-  ...[leftBehind, twoAges, nobodyThere, pockets, serverKilled].map(({ title, play }): MachineScenario => ({
-    title,
-    isQuick: false,
-    play: (scenario, _, site) => play(scenario, site),
-  })),
+  ...[newcomerWithoutLeader, mixedVersionsWithoutLeader, keeperAlone, frozenPhones, serverKilled].map(
+    ({ title, play }): MachineScenario => ({
+      title,
+      isQuick: false,
+      play: (scenario, _, site) => play(scenario, site),
+    }),
+  ),
   {
     title: 'behind nginx with only port 443 open, tabs connect and the server keeps their list',
     isQuick: true,
     place: 'behind nginx',
     async play(scenario, _, site) {
-      scenario.expectTrouble(AWAY)
+      scenario.allowErrors(SERVER_DOWN_ERRORS)
       await allEdit(scenario, await scenario.cluster(['a', 'b'], 'nginx'), 'by the server')
-      await nobodyThere.play(scenario, site)
+      await keeperAlone.play(scenario, site)
     },
   },
   {
@@ -224,8 +230,8 @@ export const machineScenes: readonly MachineScenario[] = [
     async play(scenario) {
       await allEdit(scenario, await scenario.cluster(['a', 'b'], 'Caddy'), 'by the server')
       const ask = async (host: string, answer?: string): Promise<void> => {
-        const tab = await scenario.found(host, `${host} new`, 'New')
-        await keepIt(tab, answer)
+        const tab = await scenario.createList(host, `${host} new`, 'New')
+        await enableKeeper(tab, answer)
         await tab.close()
       }
       for (let k = 0; k < KEEPER_LIMITS.newAnHour; k += 1) await ask('a')

@@ -1,14 +1,14 @@
 /** Runs Debian's coturn on the signaling server's host, for networks in which only that host is reachable. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import type { Wires } from './wires.ts'
+import type { VirtualNetwork } from './wires.ts'
 
 const PORT = 3478
 const USER = 'flotilla'
 
 /** Returns the settings for the signaling server, and a function that stops coturn. */
 export function startTurn(
-  network: Wires,
+  network: VirtualNetwork,
   host: string,
   credential: 'right password' | 'wrong password',
 ): { readonly settings: Readonly<Record<string, string>>; close(): Promise<void> } {

@@ -38,7 +38,7 @@ export function whyNoMachines(): string | null {
 /** `one`: all hosts share a subnet. `apart`: each host has its own subnet and reaches only the first host. */
 export type Layout = 'one' | 'apart'
 
-export class Wires {
+export class VirtualNetwork {
   readonly layout: Layout
   readonly #prefix = `flotilla-${process.pid}`
   readonly #hosts: readonly string[]
@@ -84,12 +84,12 @@ export class Wires {
   }
 
   part(one: string, other: string): void {
-    this.deafen(one, other)
-    this.deafen(other, one)
+    this.blockIncoming(one, other)
+    this.blockIncoming(other, one)
   }
 
   /** Drops all packets that `host` receives from `from`. The other direction is unaffected. */
-  deafen(host: string, from: string): void {
+  blockIncoming(host: string, from: string): void {
     this.#on(host, 'nft', 'add', 'element', 'inet', 'faults', 'deaf', `{ ${this.address(from)} }`)
   }
 

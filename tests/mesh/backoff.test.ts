@@ -1,6 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { expect, test } from 'vitest'
-import { failuresKept, RETRY, retryDelay } from '../../shared/mesh/backoff.ts'
+import { remainingFailures, RETRY, retryDelay } from '../../shared/mesh/backoff.ts'
 
 test('the reconnect delay doubles up to ten seconds, with full jitter', () => {
   expect([0, 1, 2, 3, 20, 1_000].map((failures) => Math.round(retryDelay(failures, 1)))).toEqual([250, 500, 1_000, 2_000, 10_000, 10_000])
@@ -13,5 +13,5 @@ test('the reconnect delay doubles up to ten seconds, with full jitter', () => {
 })
 
 test('a link that stayed up for a minute resets the failure count', () => {
-  expect([failuresKept(5, 59_999), failuresKept(5, 60_000)]).toEqual([5, 0])
+  expect([remainingFailures(5, 59_999), remainingFailures(5, 60_000)]).toEqual([5, 0])
 })

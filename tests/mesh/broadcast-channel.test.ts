@@ -1,6 +1,6 @@
 /** Tests the same-browser channel with Node's real BroadcastChannel. */
 import { afterEach, expect, test } from 'vitest'
-import { openNear } from '../../client/network/broadcast-channel.ts'
+import { openLocalChannel } from '../../client/network/broadcast-channel.ts'
 import type { LocalChannel } from '../../shared/mesh/types.ts'
 
 const open: LocalChannel[] = []
@@ -10,7 +10,7 @@ afterEach(() => {
 
 function tab(room: string, name: string): { readonly near: LocalChannel; readonly told: readonly string[] } {
   const events: string[] = []
-  const channel = openNear(room, name, {
+  const channel = openLocalChannel(room, name, {
     here: (other) => events.push(`here ${other}`),
     arrived: (from, fragment) => events.push(`${from} says ${new TextDecoder().decode(fragment)}`),
   })
@@ -20,7 +20,7 @@ function tab(room: string, name: string): { readonly near: LocalChannel; readonl
 
 test('tabs of one room discover each other over BroadcastChannel, and only the addressee receives a fragment', async () => {
   const [a, b, c, elsewhere] = [tab('one', 'a'), tab('one', 'b'), tab('one', 'c'), tab('two', 'd')]
-  a.near.call(null)
+  a.near.probe(null)
   await expect.poll(() => a.told.toSorted()).toEqual(['here b', 'here c'])
   a.near.send('b', new TextEncoder().encode('hello'))
   a.near.send('c', new TextEncoder().encode('and you'))

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { MemoryAir } from '../support/fake-network.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 describe('HELLO updates', () => {
   test('a HELLO update dropped by a short cut is resent after healing, although the link never went down', async () => {
     const clock = new MemoryClock()
-    const air = new MemoryAir(clock)
+    const air = new FakeNetwork(clock)
     const [a, b] = [air.open('a'), air.open('b')]
     await clock.pass(100)
     a.mesh.cut(['b'])
@@ -13,7 +13,7 @@ describe('HELLO updates', () => {
     await clock.pass(300)
     a.mesh.heal()
     await clock.pass(400)
-    expect(b.told).toEqual(['up a', 'hello a'])
+    expect(b.eventLog).toEqual(['up a', 'hello a'])
     expect(b.recorder!.sofar.at(-1)).toMatchObject({ hello: Buffer.from('new').toString('base64') })
   })
 })

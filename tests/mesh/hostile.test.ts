@@ -4,14 +4,14 @@
  */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeFrame } from '../../shared/mesh/frames.ts'
-import { mintTab } from '../../shared/mesh/tab-id.ts'
+import { generateTabId } from '../../shared/mesh/tab-id.ts'
 import { encodeSignal } from '../../shared/mesh/signals.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { MemoryAir, type AirTab, type Secrecy } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab, type Secrecy } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const { signalKey } = keysOf('AAECAwQFBgcICQoLDA0ODw')
-const idOf = (fill: number): string => mintTab(signalKey, new Uint8Array(12).fill(fill))
+const idOf = (fill: number): string => generateTabId(signalKey, new Uint8Array(12).fill(fill))
 const [A, B] = [idOf(1), idOf(2)]
 const MEMBER = 'hello of a member'
 const ours: Secrecy = { signalKey, admits: (hello) => new TextDecoder().decode(hello) === MEMBER }
@@ -19,19 +19,20 @@ const ours: Secrecy = { signalKey, admits: (hello) => new TextDecoder().decode(h
 const FORGED_IDS = ['0000', 'zzzz'] as const
 
 let clock: MemoryClock
-let air: MemoryAir
+let air: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new MemoryAir(clock)
+  air = new FakeNetwork(clock)
 })
 
-const framesAt = (tab: AirTab): readonly unknown[] => tab.ends.flatMap(({ heard }) => heard).map((bytes) => decodeFrame(bytes))
+const framesAt = (tab: FakeNetworkTab): readonly unknown[] =>
+  tab.ends.flatMap(({ receivedFrames: heard }) => heard).map((bytes) => decodeFrame(bytes))
 
 /** Sets up a man in the middle: two impostors with the ids of `a` and `b` each receive the other real tab's signals. */
-function manInTheMiddle(a: AirTab, b: AirTab): readonly AirTab[] {
-  const [asA, asB] = [air.intrude(a.tab), air.intrude(b.tab)]
-  air.carry = (from, to, bytes) => {
+function manInTheMiddle(a: FakeNetworkTab, b: FakeNetworkTab): readonly FakeNetworkTab[] {
+  const [asA, asB] = [air.impersonate(a.tab), air.impersonate(b.tab)]
+  air.forwardSignal = (from, to, bytes) => {
     if (from === a) asB.receive(a.tab, bytes)
     else if (from === b) asA.receive(b.tab, bytes)
     else air.deliver(from.tab, to, bytes)
@@ -43,7 +44,7 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
   test('a man-in-the-middle server connects to two older-build tabs and reads their HELLOs', async () => {
     const spies = manInTheMiddle(air.open('a'), air.open('b'))
     await clock.pass(30_000)
-    expect(spies.map(({ told }) => told)).toEqual([['up b'], ['up a']])
+    expect(spies.map(({ eventLog: told }) => told)).toEqual([['up b'], ['up a']])
   })
 
   test('a man-in-the-middle server receives no frames from tabs that know the secret, and its forged signals are counted', async () => {
@@ -51,7 +52,7 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
     const spies = manInTheMiddle(a, b)
     await clock.pass(60_000)
     expect(spies.flatMap(framesAt)).toEqual([])
-    expect([a, b, ...spies].flatMap(({ told }) => told)).toEqual([])
+    expect([a, b, ...spies].flatMap(({ eventLog: told }) => told)).toEqual([])
     const texts = [...a.signals, ...b.signals].map(({ bytes }) => Buffer.from(bytes).toString('latin1'))
     expect(texts.length).toBeGreaterThan(0)
     expect(texts.filter((text) => /fingerprint|offer|want/.test(text))).toEqual([])
@@ -62,7 +63,7 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
 test('replayed, delayed and reflected signals do not disturb a link or cause new attempts', async () => {
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
   const replays: (() => void)[] = []
-  air.carry = (from, to, bytes) => {
+  air.forwardSignal = (from, to, bytes) => {
     const spread = (): void => {
       for (const [sender, receiver] of [
         [from.tab, to],
@@ -78,7 +79,7 @@ test('replayed, delayed and reflected signals do not disturb a link or cause new
   await clock.pass(1_000)
   for (const spread of replays.toReversed()) spread()
   await clock.pass(60_000)
-  expect([a.told, b.told]).toEqual([[`up ${B}`], [`up ${A}`]])
+  expect([a.eventLog, b.eventLog]).toEqual([[`up ${B}`], [`up ${A}`]])
   expect([a, b].map(({ mesh }) => mesh.counts['attempt:made'])).toEqual([1, 1])
 })
 
@@ -88,7 +89,7 @@ describe('N12: a tab whose id does not prove the secret', () => {
     const stranger = air.open(name)
     await clock.pass(60_000)
     expect(framesAt(stranger)).toEqual([{ ok: true, value: { type: 'refuse', reason: 'protocol' } }])
-    expect([a.told, stranger.told]).toEqual([[], [`refused ${A}`]])
+    expect([a.eventLog, stranger.eventLog]).toEqual([[], [`refused ${A}`]])
   })
 
   test.each(FORGED_IDS)('an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list', async (name) => {
@@ -98,7 +99,7 @@ describe('N12: a tab whose id does not prove the secret', () => {
     expect(framesAt(older)).toEqual([])
     older.mesh.setHello(new TextEncoder().encode(MEMBER))
     await clock.pass(1_000)
-    expect([a.told, older.told]).toEqual([[`up ${name}`], [`up ${A}`]])
+    expect([a.eventLog, older.eventLog]).toEqual([[`up ${name}`], [`up ${A}`]])
   })
 
   test('a refusal from an unproven tab is ignored', async () => {
@@ -107,13 +108,13 @@ describe('N12: a tab whose id does not prove the secret', () => {
     await clock.pass(1_000)
     stranger.mesh.refuse(A, 'copied')
     await clock.pass(60_000)
-    expect(a.told).toEqual([])
+    expect(a.eventLog).toEqual([])
   })
 
   test('a plaintext signal sent under a proven tab id is refused', async () => {
     const a = air.open(A, ours)
     air.open(B, ours)
-    air.carry = () => {}
+    air.forwardSignal = () => {}
     await clock.pass(1_000)
     a.receive(B, encodeSignal({ type: 'want' }))
     expect(a.mesh.counts).toMatchObject({ 'refused:seal': 1 })
@@ -122,26 +123,26 @@ describe('N12: a tab whose id does not prove the secret', () => {
 
 test('tabs stay unconnected while the server withholds their signals, and connect directly once it stops', async () => {
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
-  air.carry = () => {}
+  air.forwardSignal = () => {}
   await clock.pass(60_000)
-  expect([a.told, b.told, a.mesh.reach]).toEqual([[], [], 'apart'])
-  air.carry = (from, to, bytes) => air.deliver(from.tab, to, bytes)
+  expect([a.eventLog, b.eventLog, a.mesh.reach]).toEqual([[], [], 'apart'])
+  air.forwardSignal = (from, to, bytes) => air.deliver(from.tab, to, bytes)
   await clock.pass(60_000)
-  expect([a.told.at(-1), b.told.at(-1), a.mesh.wayTo(B)]).toEqual([`up ${B}`, `up ${A}`, 'straight'])
+  expect([a.eventLog.at(-1), b.eventLog.at(-1), a.mesh.pathTo(B)]).toEqual([`up ${B}`, `up ${A}`, 'straight'])
 })
 
 test('a server-relayed message is delivered once, intact and only to its addressee, even if the server replays, modifies and misroutes it', async () => {
   air.isBlocked = true
   const [a, b] = [air.open(A, ours), air.open(B, ours)]
   const spy = air.open('zzzz')
-  air.carry = (from, to, bytes) => {
+  air.forwardSignal = (from, to, bytes) => {
     const changed = bytes.map((byte, at) => (at === bytes.length - 1 ? byte ^ 1 : byte))
     for (const receiver of [to, from.tab, spy.tab]) for (const copy of [changed, bytes, bytes]) air.deliver(from.tab, receiver, copy)
   }
   await clock.pass(15_000)
-  expect([a.mesh.wayTo(B), b.mesh.wayTo(A)]).toEqual(['server', 'server'])
+  expect([a.mesh.pathTo(B), b.mesh.pathTo(A)]).toEqual(['server', 'server'])
   a.mesh.send(B, new TextEncoder().encode('Tent'))
   await clock.pass(1_000)
-  expect([a.told, b.told]).toEqual([[`up ${B}`], [`up ${A}`, `${A} says ${Buffer.from('Tent').toString('base64')}`]])
-  expect([spy.told, framesAt(spy)]).toEqual([[], []])
+  expect([a.eventLog, b.eventLog]).toEqual([[`up ${B}`], [`up ${A}`, `${A} says ${Buffer.from('Tent').toString('base64')}`]])
+  expect([spy.eventLog, framesAt(spy)]).toEqual([[], []])
 })

@@ -1,15 +1,15 @@
 /** Peer links in idle mode. */
 import { expect, test } from 'vitest'
-import { MemoryAir } from '../support/fake-network.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 async function linked(): Promise<{
   readonly clock: MemoryClock
-  readonly air: MemoryAir
-  readonly tabs: readonly ReturnType<MemoryAir['open']>[]
+  readonly air: FakeNetwork
+  readonly tabs: readonly ReturnType<FakeNetwork['open']>[]
 }> {
   const clock = new MemoryClock()
-  const air = new MemoryAir(clock)
+  const air = new FakeNetwork(clock)
   const tabs = [air.open('a'), air.open('b')]
   await clock.pass(500)
   return { clock, air, tabs }
@@ -24,7 +24,7 @@ test('N3: idle tabs send only eight pings a minute, and their link stays up', as
   const before = a!.ends[0]!.sent
   await clock.pass(60_000)
   expect(a!.ends[0]!.sent - before).toBe(8)
-  expect([...a!.told, ...b!.told].filter((event) => event.startsWith('down'))).toEqual([])
+  expect([...a!.eventLog, ...b!.eventLog].filter((event) => event.startsWith('down'))).toEqual([])
 })
 
 test('N3: a link that was silent while idle goes down only after one more second of silence once idle mode ends', async () => {
@@ -35,11 +35,11 @@ test('N3: a link that was silent while idle goes down only after one more second
   await clock.pass(5_000)
   air.part('a', 'b')
   await clock.pass(10_000)
-  expect(a!.told).not.toContain('down b')
+  expect(a!.eventLog).not.toContain('down b')
   a!.mesh.rest([])
   await clock.pass(900)
-  expect(a!.told).not.toContain('down b')
+  expect(a!.eventLog).not.toContain('down b')
   await clock.pass(200)
-  expect(a!.told).toContain('down b')
-  expect(b!.told).not.toContain('down a')
+  expect(a!.eventLog).toContain('down b')
+  expect(b!.eventLog).not.toContain('down a')
 })

@@ -39,7 +39,7 @@ test('LazyMesh replays the newest HELLO and all cuts once the mesh has loaded, a
   later.part(['d'])
   later.send('b', Uint8Array.of(3))
   later.retryNow()
-  expect([later.reach, later.links(), later.wayTo('b')]).toEqual(['linked', [], 'straight'])
+  expect([later.reach, later.links(), later.pathTo('b')]).toEqual(['linked', [], 'straight'])
   await loads[0]!.come()
   expect(told).toEqual(['cut a', 'heal', 'cut b,c', 'part d', 'setHello 2', 'listen host'])
   later.send('b', Uint8Array.of(4))

@@ -1,8 +1,16 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import type { ChannelFrame } from '../../shared/mesh/frames.ts'
-import { dueAt, greet, hear, pass, said, type Liveness, type LinkStep } from '../../shared/mesh/link-liveness.ts'
-import { MemoryAir } from '../support/fake-network.ts'
+import {
+  dueAt,
+  startHandshake,
+  handleFrame,
+  tickLiveness,
+  frameSent,
+  type Liveness,
+  type LinkStep,
+} from '../../shared/mesh/link-liveness.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const HELLO = new Uint8Array([1])
@@ -10,8 +18,8 @@ const HELLO = new Uint8Array([1])
 /** The two ends of one channel. Each sends a message as soon as its link is up. */
 class Ends {
   readonly links: [Liveness, Liveness]
-  readonly under: [ChannelFrame[], ChannelFrame[]] = [[], []]
-  heard = 0
+  readonly inFlight: [ChannelFrame[], ChannelFrame[]] = [[], []]
+  received = 0
 
   constructor(one: Liveness, other: Liveness) {
     this.links = [one, other]
@@ -19,19 +27,19 @@ class Ends {
 
   take(end: 0 | 1, { link, send, event }: LinkStep): void {
     this.links[end] = link
-    this.under[end].push(...send.map((type): ChannelFrame => (type === 'ping' ? { type } : { type, hello: HELLO })))
-    if (event === 'up') this.under[end].push({ type: 'whole', message: HELLO })
+    this.inFlight[end].push(...send.map((type): ChannelFrame => (type === 'ping' ? { type } : { type, hello: HELLO })))
+    if (event === 'up') this.inFlight[end].push({ type: 'whole', message: HELLO })
   }
 
   deliver(from: 0 | 1, now: number): void {
-    const frame = this.under[from].shift()
+    const frame = this.inFlight[from].shift()
     const to = from === 0 ? 1 : 0
     if (frame === undefined) return
     if (frame.type === 'whole') {
       expect(this.links[to].name).toBe('up')
-      this.heard += 1
+      this.received += 1
     }
-    this.take(to, hear(this.links[to], frame, now))
+    this.take(to, handleFrame(this.links[to], frame, now))
   }
 }
 
@@ -40,7 +48,11 @@ describe('Link handshake and liveness', () => {
     maxLength: 40,
   })
   /** An end that has just opened, or one that has been sending `ask` without an answer, as after a cut. */
-  const start = fc.constantFrom(greet(0), pass(greet(-100), -100, false).link, pass(greet(0), 0, false).link)
+  const start = fc.constantFrom(
+    startHandshake(0),
+    tickLiveness(startHandshake(-100), -100, false).link,
+    tickLiveness(startHandshake(0), 0, false).link,
+  )
 
   test('N2: the first end to come up sends no message that the other would drop, in any order of events', () => {
     fc.assert(
@@ -50,32 +62,32 @@ describe('Link handshake and liveness', () => {
         const step = ([what, end]: readonly ['deliver' | 'pass', 0 | 1]) => {
           now += 10
           if (what === 'deliver') ends.deliver(end, now)
-          else ends.take(end, pass(ends.links[end], now, false))
+          else ends.take(end, tickLiveness(ends.links[end], now, false))
         }
         for (const each of steps) step(each)
         for (let calm = 0; calm < 200; calm += 1)
           for (const what of ['pass', 'deliver'] as const) for (const end of [0, 1] as const) step([what, end])
-        expect([...ends.links.map(({ name }) => name), ends.heard]).toEqual(['up', 'up', 2])
+        expect([...ends.links.map(({ name }) => name), ends.received]).toEqual(['up', 'up', 2])
       }),
       { numRuns: 2_000 },
     )
   })
 
   test("a `tell` frame stores the peer's HELLO but does not complete the handshake", () => {
-    const link = hear(greet(0), { type: 'tell', hello: HELLO }, 1).link
+    const link = handleFrame(startHandshake(0), { type: 'tell', hello: HELLO }, 1).link
     expect([link.name, link.hello]).toEqual(['greeting', HELLO])
   })
 
   test('sending a frame postpones the next ping, but not the next `ask` of a handshake', () => {
-    const greeting = greet(0)
-    expect(dueAt(said(greeting, 10, 1_000), 1_000)).toBe(dueAt(greeting, 1_000))
-    const { link } = hear(greeting, { type: 'answer', hello: HELLO }, 0, 1_000)
-    expect(dueAt(said(link, 10, 1_000), 1_000)).toBe(dueAt(link, 1_000) + 10)
+    const greeting = startHandshake(0)
+    expect(dueAt(frameSent(greeting, 10, 1_000), 1_000)).toBe(dueAt(greeting, 1_000))
+    const { link } = handleFrame(greeting, { type: 'answer', hello: HELLO }, 0, 1_000)
+    expect(dueAt(frameSent(link, 10, 1_000), 1_000)).toBe(dueAt(link, 1_000) + 10)
   })
 
   test('a link sends pings only while it has no other traffic', async () => {
     const clock = new MemoryClock()
-    const air = new MemoryAir(clock)
+    const air = new FakeNetwork(clock)
     const [a, b] = [air.open('a'), air.open('b')]
     await clock.pass(100)
     const before = a.ends[0]!.sent
@@ -86,6 +98,6 @@ describe('Link handshake and liveness', () => {
     expect(a.ends[0]!.sent - before).toBe(50)
     await clock.pass(5_000)
     expect(a.ends[0]!.sent - before).toBeGreaterThan(65)
-    expect([a.told.length, b.told.filter((event) => event === 'down a')]).toEqual([1, []])
+    expect([a.eventLog.length, b.eventLog.filter((event) => event === 'down a')]).toEqual([1, []])
   })
 })

@@ -1,29 +1,30 @@
 /** Tabs of one browser connect without a network or a signaling server. Runs in virtual time. */
 import { expect, test } from 'vitest'
-import { MemoryAir, type AirTab } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { MemoryBrowser } from '../support/memory-local-channel.ts'
 
 const clock = new MemoryClock()
 
-function inOneBrowser(): MemoryAir {
-  const air = new MemoryAir(clock)
+function inOneBrowser(): FakeNetwork {
+  const air = new FakeNetwork(clock)
   air.browser = new MemoryBrowser(clock)
   return air
 }
 
-const state = ({ mesh }: AirTab, { tab }: AirTab): string | undefined => mesh.links().find((link) => link.tab === tab)?.state
+const state = ({ mesh }: FakeNetworkTab, { tab }: FakeNetworkTab): string | undefined =>
+  mesh.links().find((link) => link.tab === tab)?.state
 
 test('N9: tabs of one browser connect within two seconds without a signaling server, and deliver their farewell', async () => {
   const air = inOneBrowser()
   air.hasSignaling = false
   const [a, b] = [air.open('a'), air.open('b')]
   await clock.pass(2_000)
-  expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+  expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   await clock.pass(60_000)
   a.mesh.close()
   await clock.pass(10)
-  expect(b.told).toEqual(['up a', 'down a'])
+  expect(b.eventLog).toEqual(['up a', 'down a'])
   expect(state(b, a)).toBe('gone')
 })
 
@@ -32,22 +33,22 @@ test('N9: tabs of one browser use BroadcastChannel while the network is down, an
   air.isBlocked = true
   const [a, b] = [air.open('a'), air.open('b')]
   await clock.pass(60_000)
-  expect([a.told, b.told]).toEqual([['up b'], ['up a']])
-  expect(a.mesh.wayTo('b')).toBe('near')
+  expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
+  expect(a.mesh.pathTo('b')).toBe('near')
   air.isBlocked = false
   a.mesh.retryNow()
   await clock.pass(20_000)
-  expect([a.told, b.told]).toEqual([
+  expect([a.eventLog, b.eventLog]).toEqual([
     ['up b', 'down b', 'up b'],
     ['up a', 'down a', 'up a'],
   ])
-  expect(a.mesh.wayTo('b')).toBe('straight')
+  expect(a.mesh.pathTo('b')).toBe('straight')
 })
 
 test('tabs of one browser never open a relayed link if the direct link comes up at once', async () => {
   const air = inOneBrowser()
   const [a, b] = [air.open('a'), air.open('b')]
   await clock.pass(60_000)
-  expect([a.told, b.told]).toEqual([['up b'], ['up a']])
-  expect(a.mesh.wayTo('b')).toBe('straight')
+  expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
+  expect(a.mesh.pathTo('b')).toBe('straight')
 })

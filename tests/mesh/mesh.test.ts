@@ -3,26 +3,26 @@ import fc from '../support/fast-check.ts'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { decodeSignal, encodeSignal } from '../../shared/mesh/signals.ts'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
-import { MemoryAir, type AirTab, type MemoryEnd } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab, type MemoryEnd } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: MemoryAir
+let air: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new MemoryAir(clock)
+  air = new FakeNetwork(clock)
 })
 
-async function linked(): Promise<readonly [AirTab, AirTab]> {
+async function linked(): Promise<readonly [FakeNetworkTab, FakeNetworkTab]> {
   const [a, b] = [air.open('a'), air.open('b')]
   await clock.pass(100)
-  expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+  expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   return [a, b]
 }
 
-const last = (tab: AirTab): MemoryEnd => tab.ends.at(-1)!
-const send = (from: AirTab, to: AirTab, text: string): void => from.mesh.send(to.tab, new TextEncoder().encode(text))
+const last = (tab: FakeNetworkTab): MemoryEnd => tab.ends.at(-1)!
+const send = (from: FakeNetworkTab, to: FakeNetworkTab, text: string): void => from.mesh.send(to.tab, new TextEncoder().encode(text))
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
 describe('Connecting', () => {
@@ -32,7 +32,7 @@ describe('Connecting', () => {
     const a = air.open('a')
     const c = air.open('c')
     await clock.pass(100)
-    expect([a.told, b.told, c.told].map((told) => told.toSorted())).toEqual([
+    expect([a.eventLog, b.eventLog, c.eventLog].map((told) => told.toSorted())).toEqual([
       ['up b', 'up c'],
       ['up a', 'up c'],
       ['up a', 'up b'],
@@ -51,11 +51,11 @@ describe('Connecting', () => {
     await clock.pass(200_000)
     expect(a.ends.length).toBeGreaterThan(5)
     expect(a.ends.length).toBeLessThan(20)
-    expect(a.ends.filter(({ isOver }) => !isOver).length).toBeLessThanOrEqual(1)
+    expect(a.ends.filter(({ isClosed: isOver }) => !isOver).length).toBeLessThanOrEqual(1)
     air.isBlocked = false
     a.mesh.retryNow()
     await clock.pass(RECONNECT_TIMEOUT)
-    expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+    expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   })
 
   test('retryNow on the non-initiating tab makes the initiator reconnect at once', async () => {
@@ -67,7 +67,7 @@ describe('Connecting', () => {
     while (a.mesh.links()[0]!.state !== 'waiting') await clock.pass(10)
     b.mesh.retryNow()
     await clock.pass(50)
-    expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+    expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   })
 
   test('signals with a wrong epoch, from the wrong side or from an invalid sender are dropped and counted', async () => {
@@ -82,7 +82,7 @@ describe('Connecting', () => {
     await clock.pass(20_000)
     expect(b.mesh.counts).toMatchObject({ 'refused:epoch': 2, 'refused:stranger': 1, 'attempt:made': 1 })
     expect(a.mesh.counts).toMatchObject({ 'refused:epoch': 1, 'refused:wrong-side': 1, 'attempt:made': 1 })
-    expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+    expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   })
 
   test('a new offer replaces a link that only the initiator has seen close', async () => {
@@ -91,11 +91,11 @@ describe('Connecting', () => {
     last(a).isDead = true
     last(a).close()
     await clock.pass(500)
-    expect(a.told).toEqual(['up b', 'down b', 'up b'])
-    expect(b.told).toEqual(['up a', 'down a', 'up a'])
+    expect(a.eventLog).toEqual(['up b', 'down b', 'up b'])
+    expect(b.eventLog).toEqual(['up a', 'down a', 'up a'])
     send(b, a, 'x')
     await clock.pass(10)
-    expect(a.told.at(-1)).toBe(`b says ${base64('x')}`)
+    expect(a.eventLog.at(-1)).toBe(`b says ${base64('x')}`)
   })
 
   test('offers from 10,000 forged tab ids do not grow the peer table beyond its limit', async () => {
@@ -106,7 +106,7 @@ describe('Connecting', () => {
 })
 
 const RECONNECT_TIMEOUT = 15_000
-function decodedSdp(tab: AirTab): string {
+function decodedSdp(tab: FakeNetworkTab): string {
   const signal = decodeSignal(tab.signals[0]!.bytes)
   return signal?.type === 'offer' ? signal.sdp : ''
 }
@@ -115,7 +115,7 @@ describe('Link timeout after a second of silence', () => {
   test('pings keep a link up when there is no other traffic', async () => {
     const [a, b] = await linked()
     await clock.pass(60_000)
-    expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+    expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
     expect(last(a).sent).toBeLessThan(60_000 / TIMES.ping + 10)
   })
 
@@ -123,18 +123,18 @@ describe('Link timeout after a second of silence', () => {
     const [a, b] = await linked()
     last(b).isDead = true
     await clock.pass(TIMES.linkLost - TIMES.ping - 1)
-    expect(a.told).toEqual(['up b'])
+    expect(a.eventLog).toEqual(['up b'])
     await clock.pass(TIMES.ping + 2)
-    expect(a.told).toEqual(['up b', 'down b'])
+    expect(a.eventLog).toEqual(['up b', 'down b'])
   })
 
   test('N3: a tab whose own timer stalls does not drop its link, because frames may be queued behind the timer', async () => {
     const [a, b] = await linked()
     a.stall(5_000)
     await clock.pass(10_000)
-    expect(a.told).toEqual(['up b'])
+    expect(a.eventLog).toEqual(['up b'])
     // The peer cannot know about the stall, so it times out.
-    expect(b.told).toEqual(['up a', 'down a', 'up a'])
+    expect(b.eventLog).toEqual(['up a', 'down a', 'up a'])
   })
 
   test('a tab whose timers are always late extends the timeout only once, and still detects a dead peer', async () => {
@@ -144,7 +144,7 @@ describe('Link timeout after a second of silence', () => {
       a.stall(1_500)
       await clock.pass(1_500)
     }
-    expect(a.told).toEqual(['up b', 'down b'])
+    expect(a.eventLog).toEqual(['up b', 'down b'])
   })
 
   test('messages sent during a cut are dropped, and a recovered link reports `up` before any message', async () => {
@@ -158,8 +158,8 @@ describe('Link timeout after a second of silence', () => {
     send(a, b, 'found')
     send(b, a, 'found')
     await clock.pass(10)
-    expect(a.told).toEqual(['up b', 'down b', 'up b', `b says ${base64('found')}`])
-    expect(b.told).toEqual(['up a', 'down a', 'up a', `a says ${base64('found')}`])
+    expect(a.eventLog).toEqual(['up b', 'down b', 'up b', `b says ${base64('found')}`])
+    expect(b.eventLog).toEqual(['up a', 'down a', 'up a', `a says ${base64('found')}`])
     expect([a.ends.length, b.ends.length]).toEqual([1, 1])
   })
 
@@ -169,12 +169,12 @@ describe('Link timeout after a second of silence', () => {
     await clock.pass(120_000)
     a.mesh.heal()
     await clock.pass(10)
-    expect([a.told.at(-1), b.told.at(-1), a.ends.length]).toEqual(['up b', 'up a', 1])
+    expect([a.eventLog.at(-1), b.eventLog.at(-1), a.ends.length]).toEqual(['up b', 'up a', 1])
     b.mesh.cut(['a'])
     await clock.pass(20_000)
     b.mesh.heal()
     await clock.pass(300)
-    expect([a.told.at(-1), b.told.at(-1), a.ends.length]).toEqual(['up b', 'up a', 1])
+    expect([a.eventLog.at(-1), b.eventLog.at(-1), a.ends.length]).toEqual(['up b', 'up a', 1])
   })
 
   test('a new connection replaces a silent link once ICE has lost the peer', async () => {
@@ -182,11 +182,11 @@ describe('Link timeout after a second of silence', () => {
     last(a).isDead = last(b).isDead = true
     last(a).hasIce = false
     await clock.pass(3_000)
-    expect([a.told, b.told]).toEqual([
+    expect([a.eventLog, b.eventLog]).toEqual([
       ['up b', 'down b', 'up b'],
       ['up a', 'down a', 'up a'],
     ])
-    expect([a.ends.map(({ isOver }) => isOver), b.ends.map(({ isOver }) => isOver)]).toEqual([
+    expect([a.ends.map(({ isClosed: isOver }) => isOver), b.ends.map(({ isClosed: isOver }) => isOver)]).toEqual([
       [true, false],
       [true, false],
     ])
@@ -201,12 +201,12 @@ describe('Without the signaling server', () => {
     await clock.pass(30_000)
     a.mesh.setHello(new TextEncoder().encode('changed'))
     await clock.pass(10)
-    expect(b.told).toEqual(['up a', 'left a', 'hello a'])
+    expect(b.eventLog).toEqual(['up a', 'left a', 'hello a'])
     a.arrive()
     b.arrive()
     await clock.pass(30_000)
     expect([a.ends.length, b.ends.length]).toEqual([1, 1])
-    expect(a.told).toEqual(['up b', 'left b'])
+    expect(a.eventLog).toEqual(['up b', 'left b'])
   })
 
   test('the mesh does not reconnect to a tab that left the signaling room, and never to one that sent a farewell', async () => {
@@ -223,7 +223,7 @@ describe('Without the signaling server', () => {
     await clock.pass(100)
     c.mesh.farewell([])
     await clock.pass(10)
-    expect(a.told.slice(-3)).toEqual(['up c', 'left c', 'down c'])
+    expect(a.eventLog.slice(-3)).toEqual(['up c', 'left c', 'down c'])
     // Simulates a stale socket left over from a broken connection.
     c.arrive()
     await clock.pass(60_000)
@@ -240,10 +240,10 @@ describe('Bulk and small messages', () => {
     a.mesh.send('b', large)
     send(a, b, 'small')
     await clock.pass(10)
-    expect(b.told.at(-1)).toBe(`a says ${base64('small')}`)
+    expect(b.eventLog.at(-1)).toBe(`a says ${base64('small')}`)
     last(a).drain()
     await clock.pass(10)
-    expect(b.told).toHaveLength(3)
+    expect(b.eventLog).toHaveLength(3)
   })
 
   test("messages are dropped and counted when the bulk queue or the channel's buffer is full", async () => {
@@ -272,7 +272,7 @@ describe('Malformed input', () => {
     expect(b.mesh.counts['refused:unknown-type']).toBeGreaterThan(100)
     send(a, b, 'still here')
     await clock.pass(10)
-    expect(b.told.at(-1)).toBe(`a says ${base64('still here')}`)
+    expect(b.eventLog.at(-1)).toBe(`a says ${base64('still here')}`)
   })
 
   test('links stay up when random or replayed signals arrive from any sender, and invalid ones are counted', async () => {
@@ -291,6 +291,6 @@ describe('Malformed input', () => {
     )
     await clock.pass(30_000)
     expect(a.mesh.counts['refused:signal']).toBeGreaterThan(100)
-    expect([a.told, b.told]).toEqual([['up b'], ['up a']])
+    expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   })
 })

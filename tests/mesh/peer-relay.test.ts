@@ -1,41 +1,41 @@
 /** Tests relaying through a third tab between two tabs without a direct link. Runs in virtual time. */
 import { beforeEach, describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
-import { MemoryAir, type AirTab } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: MemoryAir
+let air: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new MemoryAir(clock)
+  air = new FakeNetwork(clock)
 })
 
-async function linked(...names: readonly string[]): Promise<readonly AirTab[]> {
+async function linked(...names: readonly string[]): Promise<readonly FakeNetworkTab[]> {
   const tabs = names.map((name) => air.open(name))
   await clock.pass(100)
-  for (const tab of tabs) expect(tab.told).toHaveLength(names.length - 1)
+  for (const tab of tabs) expect(tab.eventLog).toHaveLength(names.length - 1)
   return tabs
 }
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 /** True if both receive each other's messages. */
-async function canExchangeMessages(one: AirTab, other: AirTab, text: string): Promise<boolean> {
+async function canExchangeMessages(one: FakeNetworkTab, other: FakeNetworkTab, text: string): Promise<boolean> {
   one.mesh.send(other.tab, bytesOf(text))
   other.mesh.send(one.tab, bytesOf(text))
   await clock.pass(10)
-  return other.told.includes(`${one.tab} says ${base64(text)}`) && one.told.includes(`${other.tab} says ${base64(text)}`)
+  return other.eventLog.includes(`${one.tab} says ${base64(text)}`) && one.eventLog.includes(`${other.tab} says ${base64(text)}`)
 }
-const relayedCount = (tab: AirTab): number => tab.mesh.counts['carried'] ?? 0
+const relayedCount = (tab: FakeNetworkTab): number => tab.mesh.counts['carried'] ?? 0
 
 describe('N7: relaying through a third tab', () => {
   test('two tabs reconnect through a relay peer as soon as their direct link times out', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(1_400)
-    expect(a!.told).toEqual(['up b', 'up c', 'down b', 'up b'])
+    expect(a!.eventLog).toEqual(['up b', 'up c', 'down b', 'up b'])
     expect(await canExchangeMessages(a!, b!, 'round')).toBe(true)
     expect(relayedCount(c!)).toBeGreaterThan(0)
   })
@@ -44,17 +44,17 @@ describe('N7: relaying through a third tab', () => {
     const [a, b] = await linked('a', 'b', 'c')
     air.part('a', 'b')
     await clock.pass(300_000)
-    expect([a!.told.length, b!.told.length]).toEqual([4, 4])
+    expect([a!.eventLog.length, b!.eventLog.length]).toEqual([4, 4])
     expect(await canExchangeMessages(a!, b!, 'still')).toBe(true)
   })
 
   test('two tabs switch to a relay peer when their direct link fails in one direction only', async () => {
     const [a, b] = await linked('a', 'b', 'c')
-    air.deafen('b', 'a')
+    air.blockIncoming('b', 'a')
     await clock.pass(2_500)
     expect(await canExchangeMessages(a!, b!, 'both ways')).toBe(true)
     await clock.pass(60_000)
-    expect([a!.told.filter((event) => event === 'up b').length, b!.told.filter((event) => event === 'up a').length]).toEqual([2, 2])
+    expect([a!.eventLog.filter((event) => event === 'up b').length, b!.eventLog.filter((event) => event === 'up a').length]).toEqual([2, 2])
   })
 
   test('a new tab that can reach only one of two tabs is relayed to the other within four seconds', async () => {
@@ -98,8 +98,8 @@ describe('N7: relaying through a third tab', () => {
       { tab: 'b', message: bytesOf('bye b') },
     ])
     await clock.pass(10)
-    expect(b!.told.slice(-2)).toEqual([`a says ${base64('bye b')}`, 'down a'])
-    expect(c!.told.slice(-2)).toEqual([`a says ${base64('bye c')}`, 'down a'])
+    expect(b!.eventLog.slice(-2)).toEqual([`a says ${base64('bye b')}`, 'down a'])
+    expect(c!.eventLog.slice(-2)).toEqual([`a says ${base64('bye c')}`, 'down a'])
     expect(b!.mesh.links()).toContainEqual({ tab: 'a', state: 'gone' })
   })
 
@@ -107,7 +107,7 @@ describe('N7: relaying through a third tab', () => {
     const [a, b, c] = await linked('a', 'b', 'c')
     a!.mesh.cut(['b'])
     await clock.pass(60_000)
-    expect([a!.told, b!.told]).toEqual([
+    expect([a!.eventLog, b!.eventLog]).toEqual([
       ['up b', 'up c', 'down b'],
       ['up a', 'up c', 'down a'],
     ])
@@ -120,7 +120,7 @@ describe('N7: relaying through a third tab', () => {
 })
 
 describe("N8: limits on a relay peer's load", () => {
-  const sentBy = (tab: AirTab): number => tab.ends.reduce((sum, end) => sum + end.sentBytes, 0)
+  const sentBy = (tab: FakeNetworkTab): number => tab.ends.reduce((sum, end) => sum + end.sentBytes, 0)
 
   test('a relay peer forwards about as much as its own traffic when the relayed tabs send at the same rate', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
@@ -164,7 +164,7 @@ describe("N8: limits on a relay peer's load", () => {
     await clock.pass(10_000)
     expect(await canExchangeMessages(a!, d!, 'over c')).toBe(true)
     expect(await canExchangeMessages(b!, c!, 'over d')).toBe(true)
-    expect([a!.mesh.wayTo('b'), b!.mesh.wayTo('a')]).toEqual(['server', 'server'])
+    expect([a!.mesh.pathTo('b'), b!.mesh.pathTo('a')]).toEqual(['server', 'server'])
   })
 
   test('a large relayed message arrives intact, and excess traffic is dropped at the sender rather than at the relay peer', async () => {
@@ -174,7 +174,7 @@ describe("N8: limits on a relay peer's load", () => {
     const large = Uint8Array.from({ length: 300_000 }, (_, at) => at % 251)
     a!.mesh.send('b', large)
     await clock.pass(3_000)
-    expect(b!.told.at(-1)).toBe('a says pattern:300000')
+    expect(b!.eventLog.at(-1)).toBe('a says pattern:300000')
     for (let at = 0; at < 100; at += 1) a!.mesh.send('b', new Uint8Array(LIMITS.messageBytes / 4))
     expect(a!.mesh.counts['dropped:full']).toBeGreaterThan(50)
     await clock.pass(1_000)

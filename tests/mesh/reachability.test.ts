@@ -1,19 +1,19 @@
 /** Tests `Mesh.reach`, which reports peers that are in the room but cannot be connected. Runs in virtual time. */
 import { beforeEach, expect, test } from 'vitest'
-import { MemoryAir, type AirTab } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: MemoryAir
+let air: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new MemoryAir(clock)
+  air = new FakeNetwork(clock)
   air.signalsOnly()
 })
 
 /** The values of the tab's `reach` over time, without consecutive duplicates. */
-async function reachHistory(tab: AirTab, seconds: number): Promise<readonly string[]> {
+async function reachHistory(tab: FakeNetworkTab, seconds: number): Promise<readonly string[]> {
   const history: string[] = []
   for (let sample = 0; sample < seconds * 10; sample++) {
     await clock.pass(100)

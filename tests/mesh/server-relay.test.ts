@@ -3,44 +3,44 @@ import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { framesIn, ServerRelay } from '../../shared/mesh/server-relay.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import { MemoryAir } from '../support/fake-network.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 describe('N10: relaying through the signaling server', () => {
   test('two tabs with no other path connect through the server within ten seconds, and directly once that is possible', async () => {
     const clock = new MemoryClock()
-    const air = new MemoryAir(clock)
+    const air = new FakeNetwork(clock)
     air.isBlocked = true
     const [a, b] = [air.open('a'), air.open('b')]
     await clock.pass(10_000)
-    expect([a.told, b.told, a.mesh.reach]).toEqual([['up b'], ['up a'], 'linked'])
-    expect([a.mesh.wayTo('b'), b.mesh.wayTo('a')]).toEqual(['server', 'server'])
+    expect([a.eventLog, b.eventLog, a.mesh.reach]).toEqual([['up b'], ['up a'], 'linked'])
+    expect([a.mesh.pathTo('b'), b.mesh.pathTo('a')]).toEqual(['server', 'server'])
     const large = Uint8Array.from({ length: 100_000 }, (_, at) => at % 251)
     a.mesh.send('b', large)
     await clock.pass(3_000)
-    expect(b.told.at(-1)).toBe('a says pattern:100000')
+    expect(b.eventLog.at(-1)).toBe('a says pattern:100000')
     air.isBlocked = false
     await clock.pass(25_000)
-    expect(a.told).toEqual(['up b', 'down b', 'up b'])
-    expect(a.mesh.wayTo('b')).toBe('straight')
+    expect(a.eventLog).toEqual(['up b', 'down b', 'up b'])
+    expect(a.mesh.pathTo('b')).toBe('straight')
   })
 
   test('two tabs switch from the server relay to a relay peer when a third tab joins', async () => {
     const clock = new MemoryClock()
-    const air = new MemoryAir(clock)
+    const air = new FakeNetwork(clock)
     air.part('a', 'b')
     const [a, b] = [air.open('a'), air.open('b')]
     await clock.pass(10_000)
-    expect(a.mesh.wayTo('b')).toBe('server')
+    expect(a.mesh.pathTo('b')).toBe('server')
     air.open('c')
     await clock.pass(10_000)
-    expect([a.mesh.wayTo('b'), b.mesh.wayTo('a')]).toEqual([{ over: 'c' }, { over: 'c' }])
-    expect(a.told).toEqual(['up b', 'up c'])
+    expect([a.mesh.pathTo('b'), b.mesh.pathTo('a')]).toEqual([{ over: 'c' }, { over: 'c' }])
+    expect(a.eventLog).toEqual(['up b', 'up c'])
   })
 
   test('twelve tabs that all depend on the rate-limited server relay lose no link under heartbeat traffic', async () => {
     const clock = new MemoryClock()
-    const air = new MemoryAir(clock)
+    const air = new FakeNetwork(clock)
     air.isBlocked = true
     const [leader, ...others] = Array.from({ length: 12 }, (_, at) => air.open(`tab${at}`))
     const [ask, answer] = [new Uint8Array(216), new Uint8Array(109)]
@@ -51,38 +51,47 @@ describe('N10: relaying through the signaling server', () => {
       }
       await clock.pass(50)
     }
-    for (const { told } of [leader!, ...others]) expect(told.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
+    for (const { eventLog: told } of [leader!, ...others])
+      expect(told.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
   })
 
-  test.each([100, 15_000])('the server relay sends at most ten signals and 64 KiB per second, with frames of up to %i bytes', async (maxBytes) => {
-    const clock = new MemoryClock()
-    const sent: { readonly at: number; readonly bytes: number }[] = []
-    const relay = new ServerRelay({
-      now: () => clock.now(),
-      signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
-      isServed: () => false,
-      isInServer: false,
-    })
-    for (let at = 0; at < 30_000; at += 10) {
-      relay.send(`tab${at % 7}`, new Uint8Array((at * 37) % maxBytes))
-      relay.pass()
-      await clock.pass(10)
-    }
-    expect(sent.length).toBeGreaterThan(100)
-    expect(sent.length).toBeLessThanOrEqual(300)
-    expect(sent.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(31 * 64 * 1024)
-    expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
-  })
+  test.each([100, 15_000])(
+    'the server relay sends at most ten signals and 64 KiB per second, with frames of up to %i bytes',
+    async (maxBytes) => {
+      const clock = new MemoryClock()
+      const sent: { readonly at: number; readonly bytes: number }[] = []
+      const relay = new ServerRelay({
+        now: () => clock.now(),
+        signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
+        involvesKeeper: () => false,
+        isInServer: false,
+      })
+      for (let at = 0; at < 30_000; at += 10) {
+        relay.send(`tab${at % 7}`, new Uint8Array((at * 37) % maxBytes))
+        relay.tick()
+        await clock.pass(10)
+      }
+      expect(sent.length).toBeGreaterThan(100)
+      expect(sent.length).toBeLessThanOrEqual(300)
+      expect(sent.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(31 * 64 * 1024)
+      expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
+    },
+  )
 
   test('frames batched into signals are unpacked unchanged, and unpacking random bytes does not throw', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 10 }), (frames) => {
         const signals: Uint8Array[] = []
         let now = 0
-        const relay = new ServerRelay({ now: () => now, signal: (_, bytes) => signals.push(bytes), isServed: () => false, isInServer: false })
+        const relay = new ServerRelay({
+          now: () => now,
+          signal: (_, bytes) => signals.push(bytes),
+          involvesKeeper: () => false,
+          isInServer: false,
+        })
         for (const frame of frames) relay.send('b', frame)
         now = 1_000
-        relay.pass()
+        relay.tick()
         expect(signals.flatMap((signal) => framesIn(signal) ?? [])).toEqual(frames)
       }),
     )

@@ -110,7 +110,9 @@ describe('ICE candidates', () => {
       'candidate:2 1 TCP 2105524479 2001:db8::1 9 typ host tcptype active',
       'candidate:2 1 TCP 2105524479 2001:db8::1 9 typ host tcptype active',
     ],
-  ])('the ICE candidate %s is rebuilt from its recognised parts', (text, read) => expect(readCandidate(candidate(text))).toEqual(candidate(read)))
+  ])('the ICE candidate %s is rebuilt from its recognised parts', (text, read) =>
+    expect(readCandidate(candidate(text))).toEqual(candidate(read)),
+  )
 
   test.each([
     '',

@@ -1,21 +1,21 @@
 /** N15, N16: tests the sparse topology of large rooms and its ping traffic. Runs in virtual time. */
 import { beforeEach, expect, test } from 'vitest'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
-import { MemoryAir, type AirTab } from '../support/fake-network.ts'
+import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: MemoryAir
+let air: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new MemoryAir(clock)
+  air = new FakeNetwork(clock)
   air.signalsOnly()
-  air.crowd = { others: 3, isSparing: (tab) => !tab.startsWith('old') }
+  air.topologyRules = { others: 3, supportsSparse: (tab) => !tab.startsWith('old') }
 })
 
 /** Opens a tab for each letter; capital letters are voters. The first four briefly form a small room, so they are fully connected. */
-function room(letters: string): readonly AirTab[] {
+function room(letters: string): readonly FakeNetworkTab[] {
   return Array.from(letters, (letter) => {
     const tab = air.open(letter)
     tab.mesh.vote(letter === letter.toUpperCase())
@@ -23,8 +23,8 @@ function room(letters: string): readonly AirTab[] {
   })
 }
 
-const links = ({ ends }: AirTab): number => ends.filter((end) => !end.isOver && end.isConnected()).length
-const reached = ({ mesh }: AirTab): number => mesh.links().filter(({ state }) => state === 'up').length
+const links = ({ ends }: FakeNetworkTab): number => ends.filter((end) => !end.isClosed && end.isConnected()).length
+const reached = ({ mesh }: FakeNetworkTab): number => mesh.links().filter(({ state }) => state === 'up').length
 
 test('N15: in a large room, voters connect to every tab and relay between non-voters', async () => {
   const tabs = room('aBcdEfg')
@@ -33,7 +33,7 @@ test('N15: in a large room, voters connect to every tab and relay between non-vo
   expect(tabs.map(reached)).toEqual(tabs.map(() => 6))
   tabs[0]!.mesh.send('g', new TextEncoder().encode('hi'))
   await clock.pass(100)
-  expect(tabs[6]!.told).toContain(`a says ${Buffer.from('hi').toString('base64')}`)
+  expect(tabs[6]!.eventLog).toContain(`a says ${Buffer.from('hi').toString('base64')}`)
 })
 
 test('N15: a small room is a full mesh', async () => {
@@ -74,15 +74,16 @@ test('N15: a tab with an older build gets a direct link to every tab in a large 
 })
 
 /** Opens a room with the production threshold for large rooms. The first two tabs vote, and all tabs reach each other. */
-async function roomOf(size: number): Promise<readonly AirTab[]> {
-  air.crowd = { ...air.crowd, others: LIMITS.linkedTabs }
+async function roomOf(size: number): Promise<readonly FakeNetworkTab[]> {
+  air.topologyRules = { ...air.topologyRules, others: LIMITS.linkedTabs }
   const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))
   await clock.pass(60_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => size - 1))
   return tabs
 }
 
-const downs = (tabs: readonly AirTab[]): readonly string[] => tabs.flatMap(({ told }) => told.filter((one) => one.startsWith('down')))
+const downs = (tabs: readonly FakeNetworkTab[]): readonly string[] =>
+  tabs.flatMap(({ eventLog: told }) => told.filter((one) => one.startsWith('down')))
 
 test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
   const tabs = await roomOf(20)
@@ -111,13 +112,13 @@ test('N16: every tab in a large room detects a crashed non-voter within a minute
 })
 
 test("A17 N15: a keeper receives a tab's HELLO update at once, even in a large room", async () => {
-  air.carry = (from, to, bytes) => air.deliver(from.tab, to, bytes)
+  air.forwardSignal = (from, to, bytes) => air.deliver(from.tab, to, bytes)
   const keeper = air.open('0'.repeat(40))
   const [tab] = room('abcde')
   await clock.pass(10_000)
   tab!.mesh.setHello(new TextEncoder().encode('idle'), true)
   await clock.pass(500)
-  expect(keeper.told.at(-1)).toBe('hello a')
+  expect(keeper.eventLog.at(-1)).toBe('hello a')
 })
 
 test('N16: a HELLO update arrives even if the relay peer leaves at that moment', async () => {
@@ -132,5 +133,5 @@ test('N16: a HELLO update arrives even if the relay peer leaves at that moment',
   from.mesh.setHello(new TextEncoder().encode('renamed'))
   relayPeer.mesh.close()
   await clock.pass(20_000)
-  expect(to.told.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
+  expect(to.eventLog.filter((one) => one.endsWith(' f'))).toEqual(['up f', 'hello f'])
 })

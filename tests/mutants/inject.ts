@@ -83,7 +83,7 @@ export function injectionPlugin(patches: () => readonly Patch[]): Plugin {
 }
 
 /** Builds the full-stack simulator with this mutant. */
-export function plant(mutant: Mutant | null): Promise<typeof Simulator> {
+export function inject(mutant: Mutant | null): Promise<typeof Simulator> {
   return buildWithMutant<typeof Simulator>('tests/sim/harness/run.ts', mutant?.patches ?? [])
 }
 

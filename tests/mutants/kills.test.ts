@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { isCaught, isCaughtSoon, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
-import { misfits } from './stale-patches.ts'
+import { stalePatches } from './stale-patches.ts'
 import { SURVIVORS } from './survivors.ts'
 
 const kills = readKills()
@@ -17,7 +17,7 @@ test('every mutant has a unique name', () => {
 })
 
 test("every mutant's patch still fits its source file", () => {
-  expect(MUTANTS.flatMap((mutant) => misfits(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
+  expect(MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `${mutant.name}: ${why}`))).toEqual([])
 })
 
 test('exactly the surviving mutants have a stated reason', () => {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SUBJECTS } from './list.ts'
 import type { Mutant } from './mutant.ts'
-import type { Swarmed } from './simulations.ts'
+import type { SeedSearch } from './simulations.ts'
 import type { CaughtByTest } from './units.ts'
 import { SURVIVORS } from './survivors.ts'
 
@@ -11,9 +11,9 @@ export interface Kill {
   readonly name: string
   /** The first test that failed. Null if none did. */
   readonly test: CaughtByTest | null
-  readonly swarm: Swarmed | null
+  readonly swarm: SeedSearch | null
   /** In core-only simulations, for mutants in the core. */
-  readonly bare?: Swarmed | null
+  readonly bare?: SeedSearch | null
 }
 
 export const KILLS = join(import.meta.dirname, 'kills.jsonl')
@@ -39,7 +39,7 @@ export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
   return isTested || (isFound(swarm) && swarm!.seeds <= QUICK.whole) || (isFound(bare) && bare!.seeds <= QUICK.bare)
 }
 
-function isFound(swarmed: Swarmed | null | undefined): boolean {
+function isFound(swarmed: SeedSearch | null | undefined): boolean {
   return (swarmed?.invariant ?? null) !== null
 }
 
@@ -82,7 +82,7 @@ function describeTest({ file, title }: CaughtByTest): string {
   return `\`${file.replace(/^tests\/|\.test\.ts$/g, '')}\` ${title.split(' > ').at(-1)!}`
 }
 
-function describeSwarm(swarm: Swarmed | null | undefined): string {
+function describeSwarm(swarm: SeedSearch | null | undefined): string {
   if (swarm == null) return ''
   return swarm.invariant === null ? `- (${swarm.seeds})` : `${swarm.seeds}: ${cell(swarm.invariant)}`
 }

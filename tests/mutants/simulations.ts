@@ -1,10 +1,10 @@
 /** Runs simulations with a mutant. */
 import type { Mutant } from './mutant.ts'
 import type { RunResult } from '../sim/harness/run-result.ts'
-import { plant, injectIntoCore } from './inject.ts'
+import { inject, injectIntoCore } from './inject.ts'
 
 /** How many simulations were run, and the invariant that the last one broke. Null if none did. */
-export interface Swarmed {
+export interface SeedSearch {
   readonly seeds: number
   readonly invariant: string | null
 }
@@ -22,7 +22,13 @@ export function isInCore({ patches }: Mutant): boolean {
 }
 
 /** Runs the simulations of seeds `from` to `to`. `ended` is called after each. */
-export async function swarm(mutant: Mutant, simulations: Simulations, from: number, to: number, ended: () => void): Promise<Swarmed> {
+export async function searchSeeds(
+  mutant: Mutant,
+  simulations: Simulations,
+  from: number,
+  to: number,
+  ended: () => void,
+): Promise<SeedSearch> {
   let rejected: string | null = null
   const hear = (): void => {
     rejected = 'a promise was rejected'
@@ -44,5 +50,5 @@ export async function swarm(mutant: Mutant, simulations: Simulations, from: numb
 }
 
 async function runnerOf(mutant: Mutant, simulations: Simulations): Promise<(options: { readonly seed: number }) => Promise<RunResult>> {
-  return simulations === 'whole' ? (await plant(mutant)).runSeed : (await injectIntoCore(mutant)).runBareSeed
+  return simulations === 'whole' ? (await inject(mutant)).runSeed : (await injectIntoCore(mutant)).runCoreSeed
 }

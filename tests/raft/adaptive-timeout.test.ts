@@ -5,8 +5,8 @@ import type { Progress } from '../../shared/raft/node.ts'
 import { LATE_MS, PACE_MAX } from '../../shared/raft/adaptive-timeout.ts'
 import { Cluster, SETTINGS } from '../support/cluster.ts'
 import { appendEntries, requestVote } from '../support/cluster-messages.ts'
-import { Roads } from '../support/cluster-latency.ts'
-import type { Way } from '../support/cluster-latency.ts'
+import { DelayedNetwork } from '../support/cluster-latency.ts'
+import type { LatencyModel } from '../support/cluster-latency.ts'
 import { prngOf } from '../support/prng.ts'
 
 const ABC = ['A', 'B', 'C']
@@ -15,7 +15,7 @@ const { electionMin, electionMax, heartbeat, checkQuorum } = SETTINGS
 
 const withLeader = (voters = ABC, learners: readonly string[] = []): Cluster => Cluster.with(voters, { learners }).timeout('A').settle()
 const latencyOf =
-  (oneWay: number): Way =>
+  (oneWay: number): LatencyModel =>
   () =>
     oneWay
 const paces = (cluster: Cluster): readonly number[] => cluster.ids.map((id) => cluster.node(id).pace)
@@ -41,7 +41,7 @@ function intervals(cluster: Cluster, to = 'B'): readonly number[] {
 describe('adaptive election timeout', () => {
   test('E21: keeps the default timeout and heartbeat interval on a fast network', () => {
     const cluster = withLeader()
-    new Roads(cluster, latencyOf(5)).pass(10_000)
+    new DelayedNetwork(cluster, latencyOf(5)).pass(10_000)
     expect(paces(cluster)).toEqual([electionMin, electionMin, electionMin])
     expect(new Set(appends(cluster).map(({ pace }) => pace))).toEqual(new Set([electionMin]))
     expect(new Set(intervals(cluster))).toEqual(new Set([heartbeat]))
@@ -49,7 +49,7 @@ describe('adaptive election timeout', () => {
 
   test.each([400, 1_000, 2_000])('E21 E23: a new cluster elects a stable leader with round trips of %i ms', (roundTrip) => {
     const cluster = Cluster.of(...ABC)
-    const links = new Roads(cluster, latencyOf(roundTrip / 2)).pass(30_000)
+    const links = new DelayedNetwork(cluster, latencyOf(roundTrip / 2)).pass(30_000)
     const { leader } = cluster
     expect(leader).not.toBe(null)
     const { currentTerm } = cluster.node(leader!)
@@ -63,7 +63,7 @@ describe('adaptive election timeout', () => {
 
   test('E23: elects a stable leader without pre-vote when the first elections time out before their replies arrive', () => {
     const cluster = Cluster.with(ABC, { settings: { preVote: false } })
-    const links = new Roads(cluster, latencyOf(400)).pass(30_000)
+    const links = new DelayedNetwork(cluster, latencyOf(400)).pass(30_000)
     const { leader } = cluster
     const { currentTerm } = cluster.node(leader!)
     links.pass(20_000)
@@ -72,7 +72,7 @@ describe('adaptive election timeout', () => {
 
   test('E21: the timeout rises with the first slow replies and decays gradually once the network is fast again', () => {
     const cluster = withLeader()
-    const links = new Roads(cluster, latencyOf(5)).pass(2_000)
+    const links = new DelayedNetwork(cluster, latencyOf(5)).pass(2_000)
     links.way = latencyOf(200)
     links.pass(800)
     const [wide] = paces(cluster)
@@ -85,17 +85,18 @@ describe('adaptive election timeout', () => {
       .slice(before)
       .filter(({ to }) => to === 'B')
       .map(({ pace }) => pace)
-    for (const [k, pace] of sentPaces.slice(1).entries()) expect(pace, 'one step back').toBeGreaterThanOrEqual(Math.floor(sentPaces[k]! * 0.9))
+    for (const [k, pace] of sentPaces.slice(1).entries())
+      expect(pace, 'one step back').toBeGreaterThanOrEqual(Math.floor(sentPaces[k]! * 0.9))
     expect(cluster.node('A')).toMatchObject({ currentTerm: 1, role: { name: 'leader' } })
   })
 
   test('E21: the slowest responsive voter sets the timeout for all; learners and silent voters do not', () => {
     const slowTo =
-      (slow: string): Way =>
+      (slow: string): LatencyModel =>
       ({ from, to }) =>
         from === slow || to === slow ? 300 : 5
     const cluster = withLeader(ABC, ['D'])
-    const links = new Roads(cluster, slowTo('C')).pass(5_000)
+    const links = new DelayedNetwork(cluster, slowTo('C')).pass(5_000)
     for (const pace of paces(cluster)) expect(pace).toBeGreaterThanOrEqual(600)
     links.way = slowTo('D')
     links.pass(20_000)
@@ -110,7 +111,7 @@ describe('adaptive election timeout', () => {
   test('E21: packet loss lengthens the timeout, and an outage does not count as loss', () => {
     const cluster = withLeader()
     const prng = prngOf(2)
-    const links = new Roads(cluster, ({ type }) => (type === 'AppendEntries' && prng() < 0.5 ? null : 5)).pass(10_000)
+    const links = new DelayedNetwork(cluster, ({ type }) => (type === 'AppendEntries' && prng() < 0.5 ? null : 5)).pass(10_000)
     // With 50% loss, ten consecutive heartbeats are lost one time in a thousand.
     expect(progressOf(cluster, 'B').measured!.loss).toBeGreaterThan(0.3)
     for (const pace of paces(cluster)) expect(pace).toBeGreaterThan(5 * heartbeat)
@@ -181,11 +182,11 @@ describe('adaptive election timeout', () => {
 
   test('E22: heartbeats slow down as the timeout grows, unless a member has not reported its timeout', () => {
     const cluster = withLeader()
-    new Roads(cluster, latencyOf(200)).pass(5_000)
+    new DelayedNetwork(cluster, latencyOf(200)).pass(5_000)
     for (const interval of intervals(cluster)) expect(interval).toBeGreaterThan(2 * heartbeat)
 
     const mixed = withLeader()
-    const links = new Roads(mixed, latencyOf(200))
+    const links = new DelayedNetwork(mixed, latencyOf(200))
     links.way = (message) => {
       if (message.from === 'C' && message.type === 'AppendEntriesReply') Object.assign(message, { pace: 0 })
       return 200
@@ -197,7 +198,7 @@ describe('adaptive election timeout', () => {
 
   test('E22: a leader without replies steps down only after the longest adaptive election timeout', () => {
     const cluster = withLeader()
-    const links = new Roads(cluster, latencyOf(400)).pass(5_000)
+    const links = new DelayedNetwork(cluster, latencyOf(400)).pass(5_000)
     links.way = latencyOf(1_000)
     links.pass(10_000)
     expect(cluster.node('A')).toMatchObject({ pace: PACE_MAX, role: { name: 'leader' } })
@@ -227,7 +228,7 @@ describe('adaptive election timeout', () => {
     const texts = Array.from({ length: 20 }, (_, k) => `${k}`)
     for (const text of texts) cluster.propose('A', text).drop()
     cluster.snapshot('A').drop()
-    new Roads(cluster, latencyOf(400)).pass(20_000)
+    new DelayedNetwork(cluster, latencyOf(400)).pass(20_000)
     expect(cluster.node('A').log.base.index).toBeGreaterThan(0)
     expect(cluster.node('B').snapshot).toMatchObject({ index: cluster.node('A').snapshot!.index })
     expect(cluster.node('B').commitIndex).toBe(cluster.node('A').commitIndex)
@@ -235,7 +236,7 @@ describe('adaptive election timeout', () => {
 
   test('E22 L2: the deadline of a leadership transfer scales with the adaptive timeout', () => {
     const cluster = withLeader()
-    new Roads(cluster, latencyOf(200)).pass(5_000)
+    new DelayedNetwork(cluster, latencyOf(200)).pass(5_000)
     cluster.transfer('A', 'B')
     const { pace, role } = cluster.node('A')
     expect(role).toMatchObject({ transfer: { until: cluster.now + 2 * pace } })
@@ -257,7 +258,7 @@ describe('adaptive election timeout', () => {
 
   test('E24: round trips measured while the leader itself was stalled are discarded', () => {
     const cluster = withLeader()
-    new Roads(cluster, latencyOf(5)).pass(1_000)
+    new DelayedNetwork(cluster, latencyOf(5)).pass(1_000)
     for (let k = 0; k < 20; k++) {
       cluster.heartbeat('A').deliver({ from: 'A' })
       const answers = cluster.messages({ to: 'A' })
@@ -277,12 +278,15 @@ describe('adaptive election timeout', () => {
 
   test('E32: recurring leader stalls lengthen the timeout, but a single stall or a suspension does not', () => {
     const stalled = (...times: readonly number[]): Cluster =>
-      times.reduce((cluster, time) => cluster.advance(time).heartbeat('A').settle().heartbeat('A').settle(), withLeader().heartbeat('A').settle())
+      times.reduce(
+        (cluster, time) => cluster.advance(time).heartbeat('A').settle().heartbeat('A').settle(),
+        withLeader().heartbeat('A').settle(),
+      )
     expect(paces(stalled(400))).toEqual([electionMin, electionMin, electionMin])
     expect(paces(stalled(10_000, 10_000, 10_000))).toEqual([electionMin, electionMin, electionMin])
     const busy = stalled(400, 300, 250)
     expect(paces(busy)).toEqual([300, 300, 300])
-    new Roads(busy, latencyOf(5)).pass(20_000)
+    new DelayedNetwork(busy, latencyOf(5)).pass(20_000)
     expect(paces(busy)).toEqual([electionMin, electionMin, electionMin])
   })
 

@@ -4,7 +4,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import type { Progress, Role, Settings } from '../../shared/raft/node.ts'
 import type { Millis } from '../../shared/raft/types.ts'
 import { Cluster, SETTINGS } from '../support/cluster.ts'
-import { narrow, Roads, twoLanes } from '../support/cluster-latency.ts'
+import { limitedBandwidth, DelayedNetwork, twoLanes } from '../support/cluster-latency.ts'
 
 const { heartbeat } = SETTINGS
 /** The sizes used in production. */
@@ -25,10 +25,14 @@ describe('flow control on simulated links', () => {
   /**
    * Connects the cluster by identical bandwidth-limited links. `waits` collects how long each heartbeat was queued behind earlier messages.
    */
-  function linksOf(cluster: Cluster, bytesPerMs: number, oneWay: Millis): { readonly roads: Roads; readonly waits: readonly Millis[] } {
+  function linksOf(
+    cluster: Cluster,
+    bytesPerMs: number,
+    oneWay: Millis,
+  ): { readonly roads: DelayedNetwork; readonly waits: readonly Millis[] } {
     const waits: Millis[] = []
-    const takes = narrow(cluster, bytesPerMs, oneWay)
-    const roads = new Roads(cluster, (message) => {
+    const takes = limitedBandwidth(cluster, bytesPerMs, oneWay)
+    const roads = new DelayedNetwork(cluster, (message) => {
       const took = takes(message)!
       if (message.type === 'AppendEntries' && message.entries.length === 0) waits.push(took - oneWay)
       return took
@@ -36,7 +40,11 @@ describe('flow control on simulated links', () => {
     return { roads, waits }
   }
 
-  function withLeader(bytesPerMs: number, oneWay: Millis, settings = PRODUCTION): ReturnType<typeof linksOf> & { readonly cluster: Cluster } {
+  function withLeader(
+    bytesPerMs: number,
+    oneWay: Millis,
+    settings = PRODUCTION,
+  ): ReturnType<typeof linksOf> & { readonly cluster: Cluster } {
     const cluster = Cluster.with(['A', 'B'], { settings }).timeout('A')
     const { roads, waits } = linksOf(cluster, bytesPerMs, oneWay)
     roads.pass(1_000)
@@ -69,7 +77,7 @@ describe('flow control on simulated links', () => {
 
   test('R20: no entry is sent twice when small messages overtake large ones', () => {
     const cluster = Cluster.with(['A', 'B'], { settings: PRODUCTION }).timeout('A')
-    const roads = new Roads(cluster, twoLanes(cluster, 12_500, 100)).pass(1_000)
+    const roads = new DelayedNetwork(cluster, twoLanes(cluster, 12_500, 100)).pass(1_000)
     for (let k = 0; k < 200; k++) {
       cluster.propose('A', ...texts(20, 1_000))
       roads.pass(20)
@@ -91,7 +99,7 @@ describe('flow control on simulated links', () => {
 
   test('R19: the base ack time is measured again after latency rises sharply', () => {
     const { cluster, roads } = withLeader(12_500, 2)
-    roads.way = narrow(cluster, 12_500, 100)
+    roads.way = limitedBandwidth(cluster, 12_500, 100)
     cluster.propose('A', ...texts(20, 50_000))
     roads.pass(5_000)
     expect(cluster.applied('A').length).toBe(20)

@@ -1,6 +1,6 @@
 /** How much data may be in flight to one member, and how a leader handles a silent one. See also flow-control-links.test.ts. */
 import { describe, expect, test } from 'vitest'
-import { acked, arrived, bytesUnderWay, chunkBytes, isFull, messageBytes, newFlow, sent } from '../../shared/raft/flow-control.ts'
+import { acked, adjustWindow, bytesUnderWay, chunkBytes, isFull, messageBytes, newFlow, sent } from '../../shared/raft/flow-control.ts'
 import type { Flow } from '../../shared/raft/flow-control.ts'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
 import type { Progress, Role } from '../../shared/raft/node.ts'
@@ -239,7 +239,7 @@ describe('flow-control window', () => {
       8_000, 7_000,
     ])
     const windowAfter = (took: Millis): number =>
-      arrived(wide, { bytes: 7_000, bytesUnderWay: 7_000, sentAt: 0 }, { now: took, isLate: false }, LIMITED).window
+      adjustWindow(wide, { bytes: 7_000, bytesUnderWay: 7_000, sentAt: 0 }, { now: took, isLate: false }, LIMITED).window
     expect([windowAfter(20), windowAfter(200)]).toEqual([15_000, 4_000])
     const cluster = Cluster.with(ABC, { settings: { logTail: 0, windowMin: 1_000, chunkBytes: 100_000 } }).cut(['A', 'C'], ['B'])
     cluster.timeout('A').settle()

@@ -1,10 +1,10 @@
 /** Idle mode: heartbeats become rare in an unused cluster, without delaying work when it resumes. */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntries } from '../../shared/raft/messages.ts'
-import { REST_HEARTBEAT } from '../../shared/raft/node.ts'
+import { IDLE_HEARTBEAT } from '../../shared/raft/node.ts'
 import { Cluster, SETTINGS } from '../support/cluster.ts'
 import { requestVote } from '../support/cluster-messages.ts'
-import { Roads } from '../support/cluster-latency.ts'
+import { DelayedNetwork } from '../support/cluster-latency.ts'
 
 const ABC = ['A', 'B', 'C']
 const { electionMin, electionMax, heartbeat, checkQuorum } = SETTINGS
@@ -31,7 +31,7 @@ describe('an idle cluster', () => {
     const since = cluster.now
     expect(idleFlags(cluster)).toEqual([true, true, true])
     cluster.pass(60_000)
-    expect(appendsSince(cluster, since)).toHaveLength((2 * 60_000) / REST_HEARTBEAT)
+    expect(appendsSince(cluster, since)).toHaveLength((2 * 60_000) / IDLE_HEARTBEAT)
     expect(terms(cluster)).toEqual([1, 1, 1])
   })
 
@@ -64,7 +64,7 @@ describe('an idle cluster', () => {
       .pass(1_000)
     cluster.act('A', { type: 'rest' }).settle().pass(20_000)
     expect(cluster.node('B').rests).toBe(true)
-    cluster.restart('C').pass(REST_HEARTBEAT + 1_000)
+    cluster.restart('C').pass(IDLE_HEARTBEAT + 1_000)
     expect(cluster.applied('C')).toEqual(['x'])
     expect(terms(cluster)).toEqual([1, 1, 1])
   })
@@ -131,7 +131,7 @@ describe('leaving idle mode', () => {
   })
 
   test('E29: the first entry after an idle period is streamed without a probe', () => {
-    const cluster = idleCluster().pass(REST_HEARTBEAT - 200)
+    const cluster = idleCluster().pass(IDLE_HEARTBEAT - 200)
     const since = cluster.now
     cluster.advance(1).propose('A', 'x')
     expect(appendsSince(cluster, since).map(({ entries }) => entries.length)).toEqual([1, 1])
@@ -204,7 +204,7 @@ describe('failure hints and farewells while idle', () => {
   })
 
   test("L5 L6 E28: an idle leader's farewell makes its first successor campaign immediately", () => {
-    const cluster = idleCluster().pass(REST_HEARTBEAT - 200)
+    const cluster = idleCluster().pass(IDLE_HEARTBEAT - 200)
     const { now } = cluster
     cluster.leave('A').settle()
     expect(cluster.leader).not.toBe(null)
@@ -214,7 +214,7 @@ describe('failure hints and farewells while idle', () => {
 
 test('E21 E28: slow replies while idle do not change the adaptive timeout', () => {
   const cluster = Cluster.of(...ABC)
-  const links = new Roads(cluster, () => 50)
+  const links = new DelayedNetwork(cluster, () => 50)
   links.pass(10_000)
   const leader = cluster.leader!
   const { pace } = cluster.node(leader)
@@ -234,7 +234,7 @@ test('E21 E28: slow replies while idle do not change the adaptive timeout', () =
 test("E21 E28: a fast reply while idle lowers a member's high round-trip estimate", () => {
   const cluster = Cluster.of(...ABC)
   let [latency, slow] = [5, 'C']
-  const links = new Roads(cluster, ({ from, to }) => (from === slow || to === slow ? latency : 5))
+  const links = new DelayedNetwork(cluster, ({ from, to }) => (from === slow || to === slow ? latency : 5))
   links.pass(5_000)
   const leader = cluster.leader!
   slow = ABC.find((id) => id !== leader)!
@@ -248,7 +248,7 @@ test("E21 E28: a fast reply while idle lowers a member's high round-trip estimat
   cluster.act(leader, { type: 'rest' })
   links.pass(1_000)
   latency = 5
-  links.pass(2 * REST_HEARTBEAT)
+  links.pass(2 * IDLE_HEARTBEAT)
   expect(cluster.node(leader).rests).toBe(true)
   expect(roundTrip()).toBe(10)
 })

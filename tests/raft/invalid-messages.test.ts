@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { newProgress } from '../../shared/raft/election.ts'
 import type { AppendEntries, Message } from '../../shared/raft/messages.ts'
-import { start, NO_READS, NO_REST, type RaftNode } from '../../shared/raft/node.ts'
+import { start, NO_READS, NOT_IDLE, type RaftNode } from '../../shared/raft/node.ts'
 import { step } from '../../shared/raft/step.ts'
 import type { Entry, Member } from '../../shared/raft/types.ts'
 import { ROOMY } from '../support/settings.ts'
@@ -65,7 +65,7 @@ describe('R17 R22: a leader whose log contradicts the committed log of a followe
 function leader(): RaftNode {
   const progress = new Map([['B', { ...newProgress(ROOMY, 3, 0), matchIndex: 1, state: 'stream', ackedSentAt: 0, commitSent: 2 } as const]])
   const times = { heartbeatDue: 1_000, beats: [], asksSince: 0, stampedAt: 0, deadline: 2_000, graced: false }
-  return { ...follower(), role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NO_REST, ...times } }
+  return { ...follower(), role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NOT_IDLE, ...times } }
 }
 
 test('R17, G10: a node flags a second leader in the same term as a contradiction', () => {

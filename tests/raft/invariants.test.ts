@@ -69,12 +69,7 @@ describe('Figure 3 invariants between two steps of a node', () => {
     ['the first vote of a term', follower, NOTHING, { votedFor: 'B' }],
     ['a different vote in a new term', follower, { currentTerm: 5, votedFor: 'B' }, { votedFor: 'C' }],
     ['replacing uncommitted entries', follower, NOTHING, replaced(follower, 3)],
-    [
-      'compacting the log up to the snapshot',
-      follower,
-      NOTHING,
-      { log: follower.log.compact(2), snapshot: snapshot(2), handedOut: 2 },
-    ],
+    ['compacting the log up to the snapshot', follower, NOTHING, { log: follower.log.compact(2), snapshot: snapshot(2), handedOut: 2 }],
     ['replaced entries in the step in which a node becomes leader', leader, { role: follower.role }, replaced(leader, 4)],
     ['replaced entries when a leader leads again in a later term', leader, { currentTerm: 5 }, replaced(leader, 4)],
   ])('checkStep allows %s', (_, node, before, after) => {

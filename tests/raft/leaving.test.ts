@@ -305,7 +305,9 @@ describe('farewell', () => {
 
   test('L7: a leaving leader of four voters sends its own removal if only two others are reachable, but not if all are', () => {
     const removals = (cluster: Cluster): unknown[] =>
-      farewellsIn(cluster).flatMap(({ to, append }) => (append?.entries.some(({ body }) => body.type === 'configuration') === true ? [to] : []))
+      farewellsIn(cluster).flatMap(({ to, append }) =>
+        append?.entries.some(({ body }) => body.type === 'configuration') === true ? [to] : [],
+      )
     const four = started(...ABC, 'D')
     expect(removals(four.leave('A'))).toEqual([])
     const two = started(...ABC, 'D')

@@ -1,6 +1,6 @@
 /** Cases that arise only in long-running clusters: large clock values, compacted logs, and members that are far behind. */
 import { describe, expect, test } from 'vitest'
-import type { TabSeen } from '../../shared/autopilot/member-health.ts'
+import type { TabReport } from '../../shared/autopilot/member-health.ts'
 import { autopilot } from '../../shared/autopilot/autopilot.ts'
 import { step } from '../../shared/raft/step.ts'
 import { requestVote } from '../support/cluster-messages.ts'
@@ -17,7 +17,7 @@ describe('long page uptime', () => {
     cluster.timeout('A').settle().pass(2_000)
     const { leader } = cluster
     const { currentTerm } = cluster.node('A')
-    const tabs = ABC.map((id): TabSeen => ({ main: member(id), hosted: [id], since: cluster.now, late: false }))
+    const tabs = ABC.map((id): TabReport => ({ main: member(id), hosted: [id], since: cluster.now, late: false }))
     const advice: unknown[] = []
     for (let second = 0; second < 400; second++) {
       cluster.pass(1_000)
@@ -31,7 +31,7 @@ describe('long page uptime', () => {
 
 test('A7: a leader of two voters that slept for an hour contacts the other before removing it as silent', () => {
   const cluster = Cluster.of('A', 'B').timeout('A').settle().pass(2_000).advance(3_600_000)
-  const tabs = ['A', 'B'].map((id): TabSeen => ({ main: member(id), hosted: [id], since: 0, late: false }))
+  const tabs = ['A', 'B'].map((id): TabReport => ({ main: member(id), hosted: [id], since: 0, late: false }))
   const advice = (): unknown =>
     autopilot(cluster.node('A'), { now: cluster.now, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 })
   cluster.act('A', { type: 'wake' })

@@ -1,7 +1,7 @@
 /** Timing in large clusters with few voters. */
 import { expect, test } from 'vitest'
 import { Cluster } from '../support/cluster.ts'
-import { Roads } from '../support/cluster-latency.ts'
+import { DelayedNetwork } from '../support/cluster-latency.ts'
 
 /** A leads, B and C also vote, and the rest are learners. */
 function clusterOf(members: number): Cluster {
@@ -23,7 +23,7 @@ test.each([
   [40, 1_950, 650],
 ])('E31: %i members use a timeout of %i ms and a %i ms heartbeat, and entries are still sent immediately', (members, pace, heartbeat) => {
   const cluster = clusterOf(members)
-  const links = new Roads(cluster, () => 5).pass(4_000)
+  const links = new DelayedNetwork(cluster, () => 5).pass(4_000)
   for (const member of ['B', 'L0']) expect(intervals(cluster, member)).toEqual(new Set([heartbeat]))
   expect(new Set(cluster.ids.map((id) => cluster.node(id).pace))).toEqual(new Set([pace]))
   cluster.propose('A', 'x')
@@ -34,7 +34,7 @@ test.each([
 test('E31: forty members keep their leader when every message suddenly takes three seconds', () => {
   const cluster = clusterOf(40)
   let delay = 5
-  const links = new Roads(cluster, () => delay).pass(2_000)
+  const links = new DelayedNetwork(cluster, () => delay).pass(2_000)
   const { currentTerm } = cluster.node('A')
   delay = 3_000
   cluster.propose('A', 'x')

@@ -334,7 +334,11 @@ describe('uncommitted configurations at a learner', () => {
   }
 
   test('M2: a node retains all uncommitted configurations and the latest committed one', () => {
-    expect([0, 1, 2].map((leaderCommit) => withCommitIndex(leaderCommit).configurations.map(({ index }) => index))).toEqual([[1, 2], [1, 2], [2]])
+    expect([0, 1, 2].map((leaderCommit) => withCommitIndex(leaderCommit).configurations.map(({ index }) => index))).toEqual([
+      [1, 2],
+      [1, 2],
+      [2],
+    ])
   })
 
   test('E14: a learner does not campaign while a change is in flight, with or without a previous configuration', () => {

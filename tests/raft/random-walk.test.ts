@@ -1,7 +1,7 @@
 /** Random walks over the core, to find unforeseen cases. A failure can be reproduced from its seed. */
 import { describe, expect, test } from 'vitest'
 import type { Walk } from '../support/cluster-walk.ts'
-import { calm, walk } from '../support/cluster-walk.ts'
+import { endFaults, walk } from '../support/cluster-walk.ts'
 
 const SEEDS = Number(process.env['WALK_SEEDS'] ?? 25)
 const ABC = ['A', 'B', 'C']
@@ -17,11 +17,14 @@ const WALKS: Readonly<Record<string, Walk>> = {
 }
 
 describe.each(Object.entries(WALKS))('Figure 3 invariants on a random walk with %s', (_, options) => {
-  test.each(Array.from({ length: SEEDS }, (_, seed) => seed + 1))('the random walk with seed %i violates no invariant, and commits again once all nodes are back', (seed) => {
-    const cluster = calm(walk(seed, options))
-    const leader = cluster.leader
-    expect(leader).not.toBe(null)
-    cluster.propose(leader!, 'the end').settle().pass(200)
-    expect(cluster.applied(leader!).at(-1)).toBe('the end')
-  })
+  test.each(Array.from({ length: SEEDS }, (_, seed) => seed + 1))(
+    'the random walk with seed %i violates no invariant, and commits again once all nodes are back',
+    (seed) => {
+      const cluster = endFaults(walk(seed, options))
+      const leader = cluster.leader
+      expect(leader).not.toBe(null)
+      cluster.propose(leader!, 'the end').settle().pass(200)
+      expect(cluster.applied(leader!).at(-1)).toBe('the end')
+    },
+  )
 })

@@ -33,7 +33,13 @@ describe('linearizable reads', () => {
   })
 
   test('Q1: a replaced leader answers no read, even before it learns of the new leader', () => {
-    const cluster = withLeader().cut(['A'], ['B', 'C']).timeout('B').settle('B', 'C').propose('B', 'newer').settle('B', 'C').act('A', read(1))
+    const cluster = withLeader()
+      .cut(['A'], ['B', 'C'])
+      .timeout('B')
+      .settle('B', 'C')
+      .propose('B', 'newer')
+      .settle('B', 'C')
+      .act('A', read(1))
     expect(cluster.node('A').role.name).toBe('leader')
     expect(cluster.settle().pass(20).reads('A')).toEqual(new Map())
     expect(cluster.heal().heartbeat('A').settle().reads('A'), 'and refuses when it hears').toEqual(new Map([[1, null]]))

@@ -74,12 +74,15 @@ describe('§5.3 log replication, receiver', () => {
     [1, [5], 9, 2],
     [1, [5, 5], 2, 2],
     [2, [5], 1, 1],
-  ])('R4: with %i matching entries plus new ones %j and leaderCommit %i, a follower commits up to %i', (prevLogIndex, more, leaderCommit, commitIndex) => {
-    const entries = more.map((term, at) => drawnEntry(prevLogIndex + 1 + at, term))
-    const node = receive(draw('A follower t5 | 5 5 5 5', ABC), appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }))
-    expect(node.commitIndex).toBe(commitIndex)
-    expect(node.log.lastIndex, 'an unverified suffix stays, uncommitted').toBe(4)
-  })
+  ])(
+    'R4: with %i matching entries plus new ones %j and leaderCommit %i, a follower commits up to %i',
+    (prevLogIndex, more, leaderCommit, commitIndex) => {
+      const entries = more.map((term, at) => drawnEntry(prevLogIndex + 1 + at, term))
+      const node = receive(draw('A follower t5 | 5 5 5 5', ABC), appendEntries({ prevLogIndex, prevLogTerm: 5, entries, leaderCommit }))
+      expect(node.commitIndex).toBe(commitIndex)
+      expect(node.log.lastIndex, 'an unverified suffix stays, uncommitted').toBe(4)
+    },
+  )
 
   test("R4: a lower leaderCommit does not decrease a follower's commit index", () => {
     const node = receive(draw('A follower t5  5 5 5 |', ABC), appendEntries({ prevLogIndex: 1, prevLogTerm: 5, leaderCommit: 1 }))

@@ -4,7 +4,7 @@ import { newProgress } from '../../shared/raft/election.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from '../../shared/raft/messages.ts'
 import { configurationOf, start } from '../../shared/raft/node.ts'
-import type { Progress, RaftNode, Sending } from '../../shared/raft/node.ts'
+import type { Progress, RaftNode, OutgoingSnapshot } from '../../shared/raft/node.ts'
 import { matchesOf } from '../../shared/raft/replication.ts'
 import { step } from '../../shared/raft/step.ts'
 import type { Step } from '../../shared/raft/step.ts'
@@ -49,7 +49,7 @@ function snapshotTaken(node: RaftNode, index: Index, now: Millis = 1): RaftNode 
 }
 
 describe('taking a snapshot', () => {
-  const sending: Sending = { snapshot: snapshotAt(9), offset: 0, sentAt: 0, bytes: 0, isOut: true }
+  const sending: OutgoingSnapshot = { snapshot: snapshotAt(9), offset: 0, sentAt: 0, bytes: 0, isOut: true }
 
   test.each<[string, Partial<Progress>, Millis, Index]>([
     ['is behind and responsive', { matchIndex: 9, ackedSentAt: 0 }, 299, 9],
@@ -119,7 +119,7 @@ describe('sending a snapshot', () => {
   })
 
   test("I3: on a slow link an unanswered chunk is retried only after the member's silence limit of 1.4 s", () => {
-    const sending: Sending = { snapshot: snapshotAt(12), offset: 0, sentAt: 0, bytes: 0, isOut: true }
+    const sending: OutgoingSnapshot = { snapshot: snapshotAt(12), offset: 0, sentAt: 0, bytes: 0, isOut: true }
     const measured = { roundTrip: 500, variation: 50, loss: 0 }
     const leader = snapshotTaken(leading({ nextIndex: 1, ackedSentAt: 500, sending, measured }), 14)
     const asks = (now: Millis): number =>
@@ -140,14 +140,14 @@ describe('sending a snapshot', () => {
 })
 
 describe('InstallSnapshotReply', () => {
-  const sending: Sending = { snapshot: snapshotAt(6), offset: 1, sentAt: 9, bytes: 0, isOut: true }
-  const leaderThatSends = (to: Sending | null): RaftNode => leading({ sending: to })
+  const sending: OutgoingSnapshot = { snapshot: snapshotAt(6), offset: 1, sentAt: 9, bytes: 0, isOut: true }
+  const leaderThatSends = (to: OutgoingSnapshot | null): RaftNode => leading({ sending: to })
   const answer = (more: Partial<InstallSnapshotReply> = {}): InstallSnapshotReply => {
     return { type: 'InstallSnapshotReply', from: 'C', to: 'A', term: 1, sentAt: 9, index: 6, offset: 3, ...more }
   }
   const knownOfC = ({ node }: Step): Progress | undefined => (node.role.name === 'leader' ? node.role.progress.get('C') : undefined)
 
-  test.each<[string, Partial<InstallSnapshotReply>, Partial<Sending>, Millis]>([
+  test.each<[string, Partial<InstallSnapshotReply>, Partial<OutgoingSnapshot>, Millis]>([
     ['an InstallSnapshotReply sets the offset of the transfer', {}, { offset: 3, isOut: false }, 9],
     ['an InstallSnapshotReply to a later request sets the offset', { sentAt: 10 }, { offset: 3, isOut: false }, 10],
     ['an InstallSnapshotReply may report the full size as its offset', { offset: 6 }, { offset: 6, isOut: false }, 9],

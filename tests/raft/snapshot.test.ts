@@ -238,7 +238,13 @@ describe('snapshot chunks', () => {
 
 describe('sending a snapshot', () => {
   test('I3: one chunk is in flight at a time, and the transfer resumes a second after a lost reply', () => {
-    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 3 }).snapshot('A').heal().heartbeat('A').deliver().deliver().deliver()
+    const cluster = withCPartitioned(['a', 'b', 'c', 'd'], { chunkBytes: 3 })
+      .snapshot('A')
+      .heal()
+      .heartbeat('A')
+      .deliver()
+      .deliver()
+      .deliver()
     const sent = (): readonly InstallSnapshot[] => cluster.messages({ type: 'InstallSnapshot' }) as readonly InstallSnapshot[]
     cluster.deliver({ type: 'InstallSnapshotReply' })
     expect(sent()).toMatchObject([{ offset: 0, bytes: { length: 3 } }])

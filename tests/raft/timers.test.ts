@@ -105,7 +105,9 @@ describe('late browser timers', () => {
     const asking = Cluster.of(...ABC)
       .timeout('A')
       .node('A')
-    const standing = Cluster.with(ABC, { settings: { preVote: false } }).timeout('A').node('A')
+    const standing = Cluster.with(ABC, { settings: { preVote: false } })
+      .timeout('A')
+      .node('A')
     const graced = step(draw('A follower t5 |', ABC), [{ type: 'wake' }], { ...NOW, now: 1_000 }).node
     const voted = step(graced, [{ type: 'message', message: requestVote() }], { ...NOW, now: 1_001 }).node
     expect([asking, standing, voted].map(({ role }) => role)).toMatchObject([{ graced: false }, { graced: false }, { graced: false }])

@@ -8,7 +8,7 @@ import { configurationOf } from '../../shared/raft/node.ts'
 import { isMember } from '../../shared/raft/quorum.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 const RECONCILERS = {
   keeper: { device: 'server', isSeen: () => true },
@@ -19,7 +19,7 @@ const RECONCILERS = {
 type Reconciler = keyof typeof RECONCILERS
 
 interface Fixture {
-  readonly fixture: Scene
+  readonly fixture: BrowsersFixture
   readonly ann: ListClient
   readonly reconciler: ListClient
   /** The machine of the reconciler. */
@@ -32,7 +32,7 @@ const isAdmitted = ({ host: { main } }: ListClient): boolean => main !== null &&
 
 /** Sets up the conflict and lets a member of this kind reconcile it. `level`: the highest level that all builds support. */
 async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const open = async (machine: Machine, tab: string, options: Partial<SupervisorOptions> = {}): Promise<ListClient> => {
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const opened = ListClient.open({ ...fixture.options(machine, tab), replication, ...options }, () => {})
@@ -40,7 +40,7 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
     return opened
   }
   const ann = await open(fixture.laptop, 'ann')
-  await fixture.give(ann, add('Meet at 8'))
+  await fixture.submit(ann, add('Meet at 8'))
   const ben = await open(fixture.phone, 'ben')
   await fixture.until(() => texts(ben).length === 1 && ben.status.voters.length === 2 && ben.replica.level === Math.min(level, EAGER_LEVEL))
   const { id } = ben.replica.agreed.view().items[0]!
@@ -49,17 +49,17 @@ async function reconciledBy(kind: Reconciler, level: number): Promise<Fixture> {
   await ben.forceNewCluster()
   const third = new Machine()
   const reconciler = await open(third, 'third', RECONCILERS[kind])
-  await fixture.give(ann, { type: 'edit', id, revision: 1, text: 'Meet at 9' })
-  await fixture.give(ben, { type: 'edit', id, revision: 1, text: 'Meet at 7' })
-  await fixture.give(ben, add('Tickets'))
+  await fixture.submit(ann, { type: 'edit', id, revision: 1, text: 'Meet at 9' })
+  await fixture.submit(ben, { type: 'edit', id, revision: 1, text: 'Meet at 7' })
+  await fixture.submit(ben, add('Tickets'))
   await fixture.until(() => texts(reconciler).length === 2 && (kind === 'guest' || isAdmitted(reconciler)))
   ben.leave()
   fixture.laptop.net.crash('ben')
   fixture.laptop.net.get('ann')!.heal()
-  await fixture.until(() => texts(ann).join() === 'Tickets,Meet at 9' && reconciler.areCopiesIn)
+  await fixture.until(() => texts(ann).join() === 'Tickets,Meet at 9' && reconciler.isReconciled)
   const join = async (machine: Machine, tab: string): Promise<ListClient> => {
     const list = await open(machine, tab)
-    await fixture.until(() => list.host.cluster === ann.host.cluster && list.areCopiesIn && texts(list).length === 2)
+    await fixture.until(() => list.host.cluster === ann.host.cluster && list.isReconciled && texts(list).length === 2)
     return list
   }
   return { fixture, ann, reconciler, third, join }
@@ -131,15 +131,15 @@ test('G9: a conflict that a browser stored at level 4 is still shown at level 5,
 })
 
 test('C32: an older build can join a list of new builds after a delete and a forced cluster, because only a conflict raises the level', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!
-  await fixture.give(phone, add('tea'))
-  expect(await fixture.give(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({ ok: true })
+  await fixture.submit(phone, add('tea'))
+  expect(await fixture.submit(phone, { type: 'delete', id: milk.id, if: [conditionOf(milk)] })).toMatchObject({ ok: true })
   fixture.laptop.net.get('b')!.cut(['a'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('salt'))
+  await fixture.submit(phone, add('salt'))
   fixture.laptop.net.get('b')!.heal()
   await fixture.until(() => texts(laptop).length === 2 && laptop.host.cluster === phone.host.cluster)
 
@@ -148,5 +148,5 @@ test('C32: an older build can join a list of new builds after a delete and a for
   await fixture.pass(50)
   const older = await opened
   await fixture.until(() => texts(older).length === 2)
-  expect(await fixture.give(older, add('rice'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(older, add('rice'))).toMatchObject({ ok: true })
 })

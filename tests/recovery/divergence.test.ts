@@ -3,7 +3,7 @@
  * different histories.
  */
 import { describe, expect, test } from 'vitest'
-import { foundNext } from '../../shared/recovery/new-cluster.ts'
+import { createNextCluster } from '../../shared/recovery/new-cluster.ts'
 import { retireNodes } from '../../shared/recovery/retire-nodes.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
@@ -11,27 +11,27 @@ import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 const sorted = (list: ListClient): string => texts(list).toSorted().join()
 
 class KeptList {
-  readonly fixture: Scene
+  readonly fixture: BrowsersFixture
   /** The keeper's random number, which decides how many terms it skips. The same number twice makes it reuse a term. */
   draw = 0.5
   keeper!: ListClient
   readonly #options: Partial<SupervisorOptions>
   readonly #tabs = new Map<ListClient, string>()
 
-  private constructor(fixture: Scene, options: Partial<SupervisorOptions>) {
+  private constructor(fixture: BrowsersFixture, options: Partial<SupervisorOptions>) {
     this.fixture = fixture
     this.#options = options
   }
 
   static async create(options: Partial<SupervisorOptions> = {}): Promise<KeptList> {
-    const kept = new KeptList(await Scene.open(1), options)
+    const kept = new KeptList(await BrowsersFixture.open(1), options)
     await kept.startKeeper()
-    await kept.fixture.give(kept.keeper, add('tent'))
+    await kept.fixture.submit(kept.keeper, add('tent'))
     return kept
   }
 
@@ -60,7 +60,7 @@ class KeptList {
   async visit(machine: Machine, ...items: readonly string[]): Promise<ListClient> {
     const list = await this.open(machine)
     await this.fixture.until(() => list.status.leader !== null)
-    for (const item of items) await this.fixture.give(list, add(item))
+    for (const item of items) await this.fixture.submit(list, add(item))
     return list
   }
 
@@ -101,9 +101,9 @@ describe('term skipping by a sole voter', () => {
     ['skips terms once the list has been on another device', true],
     ['uses the next term if the list has never left it', false],
   ])('G11: a browser that is the sole voter %s', async (_, isShared) => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     if (isShared) {
       const guest = await fixture.tab(fixture.phone, 'b', () => {}, {}, null)
       await fixture.until(() => texts(guest).length === 1)
@@ -112,7 +112,7 @@ describe('term skipping by a sole voter', () => {
     const { term } = laptop.status
     laptop.leave()
     const reloaded = await fixture.tab(fixture.laptop, 'c')
-    await fixture.give(reloaded, add('salt'))
+    await fixture.submit(reloaded, add('salt'))
     expect(reloaded.status.term > term + 1).toBe(isShared)
   })
 })
@@ -163,7 +163,7 @@ test('G10: an edit that depends on the lost history is not sent to the restored 
   const returned = await ListClient.open({ ...kept.fixture.options(ann, 'returned'), isSeen: () => true }, () => {})
   await kept.fixture.pass(0)
   const lamp = returned.replica.agreed.view().items.find(({ text }) => text === 'lamp')!
-  await kept.fixture.give(returned, { type: 'add', after: lamp.id, text: 'map' })
+  await kept.fixture.submit(returned, { type: 'add', after: lamp.id, text: 'map' })
   await kept.expectAll([returned], 'lamp,map,rope,salt,stove,tea,tent')
 })
 
@@ -193,7 +193,7 @@ test('G4: a tab can force a new cluster if its only voter is connected, but was 
   const backup = structuredClone({ journals, nodes })
   await kept.close(second)
   await kept.fixture.until(() => first.status.voters.length === 1)
-  await kept.fixture.give(first, add('map'))
+  await kept.fixture.submit(first, add('map'))
   await kept.close(first)
   await kept.close(kept.keeper)
   for (const [node, records] of backup.journals) journals.set(node, records)
@@ -209,13 +209,13 @@ test('G4: a tab can force a new cluster if its only voter is connected, but was 
 })
 
 test('G10: a diverged node with an empty log is replaced by a new node in the same cluster', async () => {
-  const fixture = await Scene.open(100)
+  const fixture = await BrowsersFixture.open(100)
   await fixture.tab(fixture.laptop, 'a')
   const newcomer = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => newcomer.host.main !== null)
   expect(newcomer.host.main!.log.lastIndex).toBe(0)
   const options = fixture.phone.options('any')
-  expect(await foundNext(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
+  expect(await createNextCluster(options, () => new ListReplica(options.replication), newcomer.host, 1)).toBe(newcomer.host.cluster)
 })
 
 describe('a follower whose state differs although its log matches', () => {
@@ -227,7 +227,7 @@ describe('a follower whose state differs although its log matches', () => {
     const ann = await kept.visit(new Machine(), 'lamp')
     await kept.fixture.pass(3_000)
     corrupt(ann)
-    await kept.fixture.give(ann, add('map'))
+    await kept.fixture.submit(ann, add('map'))
     await kept.expectAll([ann], 'lamp,map,tent')
   })
 
@@ -247,9 +247,9 @@ describe('a follower whose state differs although its log matches', () => {
     corrupt(ann)
     await kept.expectAll([ann], 'lamp,tent')
     const restore = await kept.backUp()
-    await kept.fixture.give(ann, add('map'))
+    await kept.fixture.submit(ann, add('map'))
     corrupt(ann)
-    await kept.fixture.give(ann, add('pan'))
+    await kept.fixture.submit(ann, add('pan'))
 
     await kept.fixture.until(() => ann.phase.at === 'stopped')
     expect(ann.phase).toMatchObject({ why: { why: 'disagrees' } })

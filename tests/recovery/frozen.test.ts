@@ -4,30 +4,30 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { TransportListener } from '../../shared/host/ports.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 class FreezablePage {
   /** Events queued while the page is frozen. Null while it runs. */
   #missed: (() => void)[] | null = null
   #dropsMessages = false
 
-  putIn(): void {
+  freeze(): void {
     this.#missed = []
     this.#dropsMessages = true
   }
 
-  takeOut(): void {
+  resume(): void {
     const missed = this.#missed ?? []
     this.#missed = null
     for (const run of missed) run()
   }
 
   /** Resumes message delivery, as when the browser has replaced its dead peer links. */
-  hear(): void {
+  reconnect(): void {
     this.#dropsMessages = false
   }
 
-  async open(fixture: Scene, machine: Machine, tab: string): Promise<ListClient> {
+  async open(fixture: BrowsersFixture, machine: Machine, tab: string): Promise<ListClient> {
     const { clock, transport, ...options } = fixture.options(machine, tab)
     const later = (run: () => void): void => void (this.#missed === null ? run() : this.#missed.push(run))
     const listen = transport.listen.bind(transport)
@@ -50,9 +50,9 @@ class FreezablePage {
 }
 
 test('G5: time during which the page was frozen does not count as leaderless', async () => {
-  const fixture = await Scene.open(400)
+  const fixture = await BrowsersFixture.open(400)
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const frozenPage = new FreezablePage()
   const phone = await frozenPage.open(fixture, fixture.phone, 'b')
   const tablet = await fixture.tab(new Machine(), 'c')
@@ -62,15 +62,15 @@ test('G5: time during which the page was frozen does not count as leaderless', a
   fixture.laptop.net.get('b')!.cut(['c'])
   await fixture.until(() => tablet.canForceNewCluster)
   await tablet.forceNewCluster()
-  await fixture.give(tablet, add('tea'))
+  await fixture.submit(tablet, add('tea'))
   fixture.laptop.net.get('b')!.heal()
   await fixture.until(() => phone.host.cluster === tablet.host.cluster)
   await fixture.pass(600)
-  frozenPage.putIn()
+  frozenPage.freeze()
   await fixture.pass(60_000)
-  frozenPage.takeOut()
+  frozenPage.resume()
   await fixture.pass(2_000)
-  frozenPage.hear()
+  frozenPage.reconnect()
   const out = fixture.laptop.clock.now()
   await fixture.until(() => texts(phone).length === 2)
   expect(fixture.laptop.clock.now() - out).toBeLessThan(15_000)

@@ -4,7 +4,7 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 interface SplitClusters {
   readonly laptop: ListClient
@@ -17,9 +17,9 @@ interface SplitClusters {
  * The phone forces a new cluster without the laptop, and a guest follows it. Both sides edit the item "milk", and the phone then adds
  * "tea".
  */
-async function splitClusters(fixture: Scene): Promise<SplitClusters> {
+async function splitClusters(fixture: BrowsersFixture): Promise<SplitClusters> {
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   await fixture.until(() => texts(phone).length === 1 && texts(guest).length === 1 && phone.status.voters.length === 2)
@@ -27,10 +27,10 @@ async function splitClusters(fixture: Scene): Promise<SplitClusters> {
   fixture.laptop.net.get('a')!.cut(['b', 'g'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('bread', milk))
-  await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
-  await fixture.give(phone, add('tea', milk))
-  await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+  await fixture.submit(phone, add('bread', milk))
+  await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+  await fixture.submit(phone, add('tea', milk))
+  await fixture.submit(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
   await fixture.until(() => texts(guest).join() === 'soy milk,tea,bread')
   return { laptop, phone, guest, milk }
 }
@@ -40,7 +40,7 @@ const conflictTexts = (list: ListClient): readonly string[] =>
 
 describe('a guest that rejoins before the browser that stores the same log', () => {
   test('G9: a guest that merges first leaves the conflicts to the browser that stores the log, however late that returns', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone, guest } = await splitClusters(fixture)
     fixture.laptop.net.get('a')!.heal()
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
@@ -55,9 +55,9 @@ describe('a guest that rejoins before the browser that stores the same log', () 
   })
 
   test("G9: a guest's own conflicting edit is shown in the browser that stores the log, even if the guest had a pending edit when it switched", async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone, guest, milk } = await splitClusters(fixture)
-    await fixture.give(guest, { type: 'edit', id: milk, revision: 2, text: 'rice milk' })
+    await fixture.submit(guest, { type: 'edit', id: milk, revision: 2, text: 'rice milk' })
     await fixture.until(() => texts(phone).includes('rice milk'))
     fixture.laptop.net.get('b')!.cut(['a', 'g'])
     void guest.submit(packCommand(add('salt')))
@@ -74,9 +74,9 @@ describe('a guest that rejoins before the browser that stores the same log', () 
 })
 
 test('G7: edits that only a guest has are merged, even if it switches again before merging them into the first cluster', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   const tablet = await fixture.tab(new Machine(), 'c')
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
@@ -89,7 +89,7 @@ test('G7: edits that only a guest has are merged, even if it switches again befo
     await fixture.until(() => tab.canForceNewCluster)
     await tab.forceNewCluster()
   }
-  await fixture.give(phone, add('tea'))
+  await fixture.submit(phone, add('tea'))
   await fixture.until(() => texts(guest).includes('tea'))
 
   net.get('b')!.cut(['a', 'c', 'g'])
@@ -105,9 +105,9 @@ test('G7: edits that only a guest has are merged, even if it switches again befo
 test.each([true, false])(
   "G3, G4: a browser that lost its copy forces a new cluster from a guest's state (guest's page still open: %s)",
   async (isOpen) => {
-    const fixture = await Scene.open(5)
+    const fixture = await BrowsersFixture.open(5)
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
     await fixture.until(() => texts(guest).length === 1)
     fixture.laptop.net.get('a')!.cut(['g', 'c'])
@@ -118,14 +118,14 @@ test.each([true, false])(
     if (!isOpen) guest.leave()
     expect(await again.forceNewCluster()).toBe(true)
     await fixture.until(() => texts(again).join() === (isOpen ? 'tea,milk' : 'milk'))
-    expect(await fixture.give(again, add('salt'))).toMatchObject({ ok: true })
+    expect(await fixture.submit(again, add('salt'))).toMatchObject({ ok: true })
   },
 )
 
 test('G3, G5: an empty browser in another cluster switches to that of a guest with the list, and can force a new cluster', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   await fixture.until(() => texts(guest).length === 1)
   laptop.leave()
@@ -136,5 +136,5 @@ test('G3, G5: an empty browser in another cluster switches to that of a guest wi
   await fixture.until(() => newcomer.canForceNewCluster)
   await newcomer.forceNewCluster()
   await fixture.until(() => texts(newcomer).join() === 'milk' && !newcomer.isMoving)
-  expect(await fixture.give(newcomer, add('salt'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(newcomer, add('salt'))).toMatchObject({ ok: true })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { mint } from '../../shared/host/node-start.ts'
+import { createEmptyNode } from '../../shared/host/node-start.ts'
 import type { NodeIdentity } from '../../shared/host/node-start.ts'
 import type { Disk } from '../../shared/host/ports.ts'
 import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
-import { afterLog, logOf, storedLog } from '../../shared/supervisor/stored-log.ts'
+import { replayLog, logOf, storedLog } from '../../shared/supervisor/stored-log.ts'
 import type { StoredLog } from '../../shared/supervisor/stored-log.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import { beginWith } from '../../shared/supervisor/create-node.ts'
+import { createSeededNode } from '../../shared/supervisor/create-node.ts'
 import { LEVELS, LIMITS, SESSIONS } from '../../shared/limits.ts'
 import type { Body, Entry } from '../../shared/raft/types.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -27,11 +27,16 @@ function drawnLog(...bodies: readonly Body[]): StoredLog {
   return { snapshot: null, entries: bodies.map((body, at): Entry => ({ index: at + 1, term: 7, time: 1_000 + at, body })) }
 }
 
-const replayList = (log: StoredLog, settings: ReplicaSettings): ListReplica | null => afterLog(new ListReplica(settings), log)
+const replayList = (log: StoredLog, settings: ReplicaSettings): ListReplica | null => replayLog(new ListReplica(settings), log)
 
-async function seedFrom(disk: Disk, identity: NodeIdentity, log: StoredLog, settings: ReplicaSettings): ReturnType<typeof beginWith> {
+async function seedFrom(
+  disk: Disk,
+  identity: NodeIdentity,
+  log: StoredLog,
+  settings: ReplicaSettings,
+): ReturnType<typeof createSeededNode> {
   const replica = replayList(log, settings)
-  return replica === null ? null : beginWith(disk, identity, replica)
+  return replica === null ? null : createSeededNode(disk, identity, replica)
 }
 
 describe('G3: seeding a new cluster', () => {
@@ -81,7 +86,7 @@ describe('G3: seeding a new cluster', () => {
 
   test('no cluster is created from an empty log, or from one that this build cannot apply', async () => {
     const { disk, storage } = new Machine()
-    const emptyNode = await mint(disk, { ...IDENTITY, node: 'newborn' })
+    const emptyNode = await createEmptyNode(disk, { ...IDENTITY, node: 'newborn' })
     if (!emptyNode.ok) throw new Error('the empty node was not created')
     expect(await seedFrom(disk, IDENTITY, storedLog(emptyNode.value.saved), SETTINGS)).toBe(null)
     expect(await seedFrom(disk, IDENTITY, drawnLog({ type: 'level', level: LEVELS.max + 1 }), SETTINGS)).toBe(null)

@@ -5,10 +5,10 @@ import { SESSIONS } from '../../shared/limits.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import type { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 test('C15: an edit made during a cluster switch is agreed, even if the new cluster has expired older sessions', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const open = async (machine: Machine, name: string): Promise<ListClient> => {
     const options = fixture.options(machine, name)
     const opened = ListClient.open({ ...options, replication: { ...options.replication, sessions: { ...SESSIONS, count: 6 } } }, () => {})
@@ -17,7 +17,7 @@ test('C15: an edit made during a cluster switch is agreed, even if the new clust
   }
   for (const name of ['s', 't', 'u', 'v', 'w', 'x', 'y', 'z']) {
     const early = await open(fixture.laptop, name)
-    await fixture.give(early, add(name))
+    await fixture.submit(early, add(name))
     early.leave()
   }
   const laptop = await open(fixture.laptop, 'a')
@@ -27,7 +27,7 @@ test('C15: an edit made during a cluster switch is agreed, even if the new clust
   fixture.laptop.net.get('a')!.cut(['b'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('tea'))
+  await fixture.submit(phone, add('tea'))
   fixture.laptop.net.get('a')!.heal()
   await fixture.until(() => phone.host.cluster === laptop.host.cluster)
   const results: unknown[] = []

@@ -1,10 +1,10 @@
 /** A tab with an older build holds a cluster at a level that lacks unions or timestamps. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import { openLife } from '../../shared/sim/page.ts'
+import { openListSupervisor } from '../../shared/sim/page.ts'
 import type { ListSupervisor } from '../../shared/list-client/recovery-strategy.ts'
-import { underWay } from '../../shared/list-client/pending-commands.ts'
-import { mint } from '../../shared/host/node-start.ts'
+import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
+import { createEmptyNode } from '../../shared/host/node-start.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
 import { EAGER_LEVEL, PAST_LEVEL, TAKE_LEVEL } from '../../shared/limits.ts'
 import { forLevel } from '../../shared/list/commands.ts'
@@ -12,7 +12,7 @@ import type { Item } from '../../shared/list/list.ts'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 interface Older {
   readonly laptop: ListSupervisor
@@ -22,11 +22,11 @@ interface Older {
 }
 
 /** The laptop has an older build, and a tablet has joined it. The phone is cut off and can force a new cluster. */
-async function withOlder(fixture: Scene, max = 2): Promise<Older> {
+async function withOlder(fixture: BrowsersFixture, max = 2): Promise<Older> {
   const options = fixture.options(fixture.laptop, 'a')
   let isSeen = true
   const replication = { ...options.replication, levels: { min: 1, max } }
-  const laptop = await openLife({ ...options, replication, isSeen: () => isSeen }, () => {})
+  const laptop = await openListSupervisor({ ...options, replication, isSeen: () => isSeen }, () => {})
   await fixture.until(() => laptop.status.role === 'leader')
   void laptop.submit(packCommand(add('milk')))
   const phone = await fixture.tab(fixture.phone, 'b')
@@ -43,14 +43,14 @@ async function withOlder(fixture: Scene, max = 2): Promise<Older> {
 }
 
 test("G5: a tab with a log stays in its own cluster until the other cluster's level allows merging", async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const { laptop, phone, tablet } = await withOlder(fixture)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('tea'))
+  await fixture.submit(phone, add('tea'))
   const own = phone.host.cluster
   fixture.laptop.net.get('b')!.heal()
   await fixture.pass(20_000)
-  await fixture.give(phone, add('salt'))
+  await fixture.submit(phone, add('salt'))
   expect([phone.host.cluster, phone.isMoving]).toEqual([own, false])
 
   laptop.leave()
@@ -60,23 +60,23 @@ test("G5: a tab with a log stays in its own cluster until the other cluster's le
 })
 
 test('G5: a tab with an empty log switches at once to a cluster at a lower level, and its edits are agreed', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   await withOlder(fixture)
   const machine = new Machine()
   const [node, cluster] = ['empty', 'f'.repeat(32)]
-  const created = await mint(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
+  const created = await createEmptyNode(machine.disk, { node, machine: await machine.registry.machine(), cluster, nonce: 'n', at: 0 })
   if (created.ok) created.value.journal.close()
   await machine.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, cluster, epoch: 1 })
   const newcomer = await fixture.tab(machine, 'd')
   await fixture.until(() => texts(newcomer).join() === 'milk')
-  expect(await fixture.give(newcomer, add('tea'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(newcomer, add('tea'))).toMatchObject({ ok: true })
 })
 
 /** Picks out the user's edits, because the commands that merge the old log are pending too. */
 const isAdd = ({ bytes }: PendingCommand): boolean => (unpackCommand(bytes) as { value?: { type: string } }).value?.type === 'add'
 
 test('C21: edits made during a switch to a cluster at a lower level are agreed there', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const { phone, tablet } = await withOlder(fixture, PAST_LEVEL - 1)
   await phone.forceNewCluster()
   await fixture.until(() => phone.replica.level === EAGER_LEVEL)
@@ -86,7 +86,7 @@ test('C21: edits made during a switch to a cluster at a lower level are agreed t
   await fixture.until(() => {
     given.push(`item ${given.length}`)
     if (given.length < 200) void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
-    hidden += phone.proposals.pending().filter(isAdd).length - underWay(phone).length
+    hidden += phone.proposals.pending().filter(isAdd).length - pendingCommands(phone).length
     return phone.host.cluster === tablet.host.cluster && !phone.isMoving
   })
   await fixture.until(() => given.slice(0, 199).every((text) => texts(tablet).includes(text)))
@@ -94,21 +94,21 @@ test('C21: edits made during a switch to a cluster at a lower level are agreed t
 })
 
 test('C8, G5: an older tab that would switch to a cluster of newer builds is refused, and keeps its own copy', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const older = (tab: string): Promise<ListClient> => {
     const options = fixture.options(fixture.laptop, tab)
     return ListClient.open({ ...options, replication: { ...options.replication, levels: { min: 1, max: 3 } } }, () => {})
   }
   const before = await older('a')
   await fixture.until(() => before.status.role === 'leader')
-  await fixture.give(before, add('milk'))
+  await fixture.submit(before, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
   fixture.laptop.net.get('b')!.cut(['a'])
   before.leave()
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('tea'))
+  await fixture.submit(phone, add('tea'))
   const back = await older('c')
   const own = back.host.cluster
   await fixture.until(() => back.host.refusedBy === 'protocol')
@@ -120,9 +120,9 @@ test.each([
   ['asks for the list', false],
   ['waits in another cluster', true],
 ])('C13: a leaderless guest refuses an older, empty page that %s', async (_, isElsewhere) => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
   await fixture.until(() => texts(guest).length === 1 && guest.replica.level === EAGER_LEVEL)
   laptop.leave()
@@ -143,7 +143,7 @@ test.each([
 })
 
 test('C13: a voter with an older build is not refused, because the others may need its vote', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   const phone = await fixture.tab(fixture.phone, 'b')
   const tablet = new Machine()
@@ -163,13 +163,13 @@ test('C13: a voter with an older build is not refused, because the others may ne
 })
 
 test('C19, G7: a take that a lower-level cluster could not merge is restored once the last older page is gone', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const options = fixture.options(fixture.laptop, 'a')
   const replication = { ...options.replication, levels: { min: 1, max: TAKE_LEVEL - 1 } }
   const opened = ListClient.open({ ...options, replication }, () => {})
   await fixture.pass(50)
   const laptop = await opened
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
   fixture.laptop.net.get('a')!.cut(['b'])
@@ -177,7 +177,7 @@ test('C19, G7: a take that a lower-level cluster could not merge is restored onc
   await phone.forceNewCluster()
   await fixture.until(() => phone.replica.level === EAGER_LEVEL)
   const milk = (): Item => phone.replica.agreed.view().items[0]!
-  await fixture.give(phone, { type: 'take', id: milk().id, taken: true, from: null })
+  await fixture.submit(phone, { type: 'take', id: milk().id, taken: true, from: null })
   fixture.laptop.net.get('a')!.heal()
   await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving && phone.status.voters.length === 2)
   await fixture.pass(10_000)

@@ -3,13 +3,13 @@
  */
 import { describe, expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
-import { openLife } from '../../shared/sim/page.ts'
+import { openListSupervisor } from '../../shared/sim/page.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 interface Met {
   readonly laptop: ListClient
@@ -22,15 +22,15 @@ interface Met {
  * The phone forces its own cluster and both sides edit "milk". They reconnect briefly, and the laptop is cut off again. `isLong`: they stay
  * connected until the conflict is recorded.
  */
-async function metBriefly(fixture: Scene, isLong = true): Promise<Met> {
+async function metBriefly(fixture: BrowsersFixture, isLong = true): Promise<Met> {
   const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!.id
   fixture.laptop.net.get('a')!.cut(['b'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
   const own = phone.host.cluster!
-  await fixture.give(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
-  await fixture.give(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+  await fixture.submit(phone, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+  await fixture.submit(laptop, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
   await withOneVoter(async () => {
     fixture.laptop.net.get('a')!.heal()
     const isNoted = (): boolean => laptop.replica.conflicts.open.length > 0
@@ -49,16 +49,16 @@ async function withOneVoter(work: () => Promise<void>): Promise<void> {
 
 describe('returning to the previous cluster', () => {
   test('G5: a browser that loses the other cluster before voting there leads its own again, without a reload', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { phone, own } = await metBriefly(fixture)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
-    expect(await fixture.give(phone, add('salt'))).toMatchObject({ ok: true })
+    expect(await fixture.submit(phone, add('salt'))).toMatchObject({ ok: true })
   })
 
   test("G5: a browser that reaches another cluster's follower but not its leader returns to its own cluster and stays", async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const phone = await fixture.tab(fixture.phone, 'b')
     const tablet = await fixture.tab(new Machine(), 'c')
     await fixture.until(() => [phone, tablet].every((tab) => texts(tab).length === 1 && tab.status.voters.length === 3))
@@ -66,7 +66,7 @@ describe('returning to the previous cluster', () => {
     await fixture.until(() => phone.canForceNewCluster)
     await phone.forceNewCluster()
     const own = phone.host.cluster
-    await fixture.give(phone, add('tea'))
+    await fixture.submit(phone, add('tea'))
     fixture.laptop.net.get('b')!.heal()
     fixture.laptop.net.get('b')!.cut(['a'])
     await fixture.until(() => phone.host.cluster === tablet.host.cluster)
@@ -76,10 +76,10 @@ describe('returning to the previous cluster', () => {
   })
 
   test('G5: a browser returns to a cluster in which it was only a learner, if it received nothing in the new one', async () => {
-    const fixture = await Scene.open(100)
+    const fixture = await BrowsersFixture.open(100)
     await withOneVoter(async () => {
       const laptop = await fixture.tab(fixture.laptop, 'a')
-      await fixture.give(laptop, add('milk'))
+      await fixture.submit(laptop, add('milk'))
       const phone = await fixture.tab(fixture.phone, 'b')
       const tablet = await fixture.tab(new Machine(), 'c')
       await fixture.until(() => [phone, tablet].every((tab) => texts(tab).length === 1))
@@ -92,13 +92,13 @@ describe('returning to the previous cluster', () => {
       expect([texts(phone), phone.isMoving, phone.canForceNewCluster]).toEqual([['milk'], true, false])
       await fixture.until(() => phone.canForceNewCluster)
       await phone.forceNewCluster()
-      expect(await fixture.give(phone, add('salt'))).toMatchObject({ ok: true })
+      expect(await fixture.submit(phone, add('salt'))).toMatchObject({ ok: true })
       expect(texts(phone)).toEqual(['salt', 'milk'])
     })
   })
 
   test('G9: a conflict survives a return to the previous cluster and the final merge', async () => {
-    const fixture = await Scene.open()
+    const fixture = await BrowsersFixture.open()
     const { laptop, phone, own } = await metBriefly(fixture)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
     await fixture.pass(10_000)
@@ -111,11 +111,11 @@ describe('returning to the previous cluster', () => {
 })
 
 test('G7: edits that another tab of the browser agreed in the previous cluster are merged too', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const { laptop, phone, own } = await metBriefly(fixture, false)
   const options = { ...fixture.options(fixture.phone, 'c'), cluster: own }
   fixture.laptop.net.get('c')!.cut(['a', 'b'])
-  const older = await openLife(options, () => {})
+  const older = await openListSupervisor(options, () => {})
   await fixture.until(() => older.status.role === 'leader')
   const results: unknown[] = []
   void older.submit(packCommand(add('rice'))).then((result) => results.push(result))
@@ -127,11 +127,11 @@ test('G7: edits that another tab of the browser agreed in the previous cluster a
 })
 
 test('C22, G7: an edit of a page that closed during a cluster switch is agreed, however soon the next page sends it', async () => {
-  const fixture = await Scene.open(100)
+  const fixture = await BrowsersFixture.open(100)
   const refused: CommandResult[] = []
   const watch = { settled: (_: unknown, result: CommandResult) => void (result.ok || refused.push(result)) }
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b', () => {}, watch)
   await fixture.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
   const writer = await fixture.tab(fixture.phone, 'c')
@@ -140,7 +140,7 @@ test('C22, G7: an edit of a page that closed during a cluster switch is agreed, 
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('tea'))
+  await fixture.submit(phone, add('tea'))
   await fixture.until(() => texts(writer).length === 2)
   await fixture.pass(3_000)
   const tea = phone.replica.agreed.view().items.find(({ text }) => text === 'tea')!.id

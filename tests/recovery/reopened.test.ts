@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 test.each([
   ['as a learner', 0],
@@ -8,15 +8,15 @@ test.each([
 ])(
   'G5, G7: a page that closes soon after joining another cluster %s shows what was agreed there when it reopens offline',
   async (_, wait) => {
-    const fixture = await Scene.open(10)
+    const fixture = await BrowsersFixture.open(10)
     const { laptop, phone } = await fixture.twoVoters()
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
     await fixture.until(() => phone.canForceNewCluster)
     await phone.forceNewCluster()
-    await fixture.give(phone, add('salt'))
+    await fixture.submit(phone, add('salt'))
     fixture.laptop.net.get('a')!.heal()
     await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving)
-    for (const text of ['eggs', 'ham', 'tea']) await fixture.give(phone, add(text))
+    for (const text of ['eggs', 'ham', 'tea']) await fixture.submit(phone, add(text))
     await fixture.pass(wait)
     phone.leave()
 
@@ -31,13 +31,13 @@ test.each([
 )
 
 test("G5, G7: a page that closes right after its merge shows both clusters' items when it reopens offline", async () => {
-  const fixture = await Scene.open(10)
+  const fixture = await BrowsersFixture.open(10)
   const { laptop, phone } = await fixture.twoVoters()
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('salt'))
-  await fixture.give(laptop, add('eggs'))
+  await fixture.submit(phone, add('salt'))
+  await fixture.submit(laptop, add('eggs'))
   fixture.laptop.net.get('a')!.heal()
   for (let attempts = 0; attempts < 5_000 && texts(phone).length < 3; attempts++) await fixture.pass(5)
   phone.leave()

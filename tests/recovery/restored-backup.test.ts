@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { MemoryStorage } from '../../shared/adapters/memory-storage.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 /** Returns a function that restores the journals as they are now. */
 function backup({ journals, nodes }: MemoryStorage): () => void {
@@ -21,11 +21,11 @@ test.each([
   ['a browser', undefined],
   ['a guest', null],
 ])('G10: after the sole voter is restored, edits that only %s still has are merged, and both can edit', async (_, locks) => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const restore = backup(fixture.laptop.storage)
-  await fixture.give(laptop, add('salt'))
+  await fixture.submit(laptop, add('salt'))
   const phone = await fixture.tab(fixture.phone, 'b', () => {}, {}, locks)
   await fixture.until(() => texts(phone).length === 2)
   fixture.laptop.net.get('a')!.cut(['b'])
@@ -33,14 +33,14 @@ test.each([
   restore()
   const restored = await fixture.tab(fixture.laptop, 'c')
   await fixture.until(() => [restored, phone].every((list) => texts(list).join() === 'salt,milk' && !list.isMoving))
-  await Promise.all([fixture.give(restored, add('tea')), fixture.give(phone, add('rice'))])
+  await Promise.all([fixture.submit(restored, add('tea')), fixture.submit(phone, add('rice'))])
   await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
 })
 
 test('G10: edits that a restored device agreed alone are merged, although peers have seen a newer incarnation of its node', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const first = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(first, add('milk'))
+  await fixture.submit(first, add('milk'))
   const restore = backup(fixture.laptop.storage)
   first.leave()
   const laptop = await fixture.tab(fixture.laptop, 'b')
@@ -52,7 +52,7 @@ test('G10: edits that a restored device agreed alone are merged, although peers 
   fixture.laptop.net.crash('b')
   restore()
   const restored = await fixture.tab(fixture.laptop, 'd')
-  await fixture.give(restored, add('rice'))
+  await fixture.submit(restored, add('rice'))
   fixture.laptop.net.get('c')!.heal()
   await fixture.until(() => restored.phase.at === 'stopped')
   restored.leave()
@@ -61,9 +61,9 @@ test('G10: edits that a restored device agreed alone are merged, although peers 
 })
 
 test('K3, G5: a page that was refused as a clone does not switch clusters until it is reloaded', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => texts(phone).length === 1)
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
@@ -78,17 +78,17 @@ test('K3, G5: a page that was refused as a clone does not switch clusters until 
   expect(laptop.phase.at).toBe('stopped')
   laptop.leave()
   const reloaded = await fixture.tab(fixture.laptop, 'd')
-  expect(await fixture.give(reloaded, add('rice'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(reloaded, add('rice'))).toMatchObject({ ok: true })
   await fixture.until(() => [reloaded, phone, tablet].every((list) => texts(list).join() === 'rice,milk'))
 })
 
 test('J6, K3: a browser reopens its own journal after meeting a clone of its profile with a newer incarnation', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   for (const [node, records] of fixture.laptop.storage.journals) fixture.phone.storage.journals.set(node, new Map(records))
   for (const [node, record] of fixture.laptop.storage.nodes) fixture.phone.storage.nodes.set(node, record)
-  await fixture.give(laptop, add('salt'))
+  await fixture.submit(laptop, add('salt'))
   const copy = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => laptop.host.routes.peers.length > 0)
   // Close both pages before either is refused.
@@ -104,9 +104,9 @@ test.each([
   ['that is its only node', false],
   ['it also has an empty node', true],
 ])('J6, G10: a list recovers from a rolled-back journal after a reload, when %s', async (_, hasNewcomer) => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const { journals } = fixture.laptop.storage
   const before = [...journals].map(([node, records]) => [node, new Map(records)] as const)
   laptop.leave()
@@ -119,6 +119,6 @@ test.each([
   stopped.leave()
   if (hasNewcomer) await fixture.laptop.newcomer('newcomer')
   const reloaded = await fixture.tab(fixture.laptop, 'd')
-  await fixture.give(reloaded, add('tea'))
+  await fixture.submit(reloaded, add('tea'))
   expect(texts(reloaded)).toEqual(['tea', 'milk'])
 })

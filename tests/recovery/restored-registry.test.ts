@@ -4,7 +4,7 @@ import { storedList } from '../../shared/list-client/stored-list.ts'
 import type { Machine } from '../supervisor/machine.ts'
 import { ROOM } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 /** Simulates a rebuilt registry. Storage Buckets are listed in any order, and the outbox is lost with the same database. */
 function restoreRegistry({ storage }: Machine, isNewestFirst: boolean): void {
@@ -19,9 +19,9 @@ test.each([
   ['first', true],
   ['last', false],
 ])("K1, G1: after the registry is rebuilt, the newest cluster's node is opened when its bucket is listed %s", async (_, isNewestFirst) => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const frozen = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => texts(frozen).length === 1 && frozen.status.voters.length === 2)
   const phone = await fixture.tab(fixture.phone, 'c')
@@ -31,7 +31,7 @@ test.each([
   fixture.laptop.net.get('b')!.cut(['a', 'c', 'd'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('salt'))
+  await fixture.submit(phone, add('salt'))
   for (const tab of [phone, frozen]) tab.leave()
   fixture.phone.remembered = null
   restoreRegistry(fixture.phone, isNewestFirst)
@@ -41,15 +41,15 @@ test.each([
   expect(saved?.items.map(({ text }) => text)).toEqual(['salt', 'milk'])
   const again = await fixture.tab(fixture.phone, 'd')
   expect(texts(again)).toEqual(['salt', 'milk'])
-  expect(await fixture.give(again, add('tea'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(again, add('tea'))).toMatchObject({ ok: true })
   fixture.laptop.net.get('a')!.heal()
   await fixture.until(() => [laptop, again].every((list) => texts(list).toSorted().join() === 'milk,salt,tea'))
 })
 
 test('K1: after the registry is rebuilt, a damaged journal that is listed first does not stop the page', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const one = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => texts(one).length === 1 && one.status.voters.length === 2)
   const other = await fixture.tab(fixture.phone, 'c')
@@ -61,5 +61,5 @@ test('K1: after the registry is rebuilt, a damaged journal that is listed first 
   restoreRegistry(fixture.phone, false)
   const again = await fixture.tab(fixture.phone, 'd')
   expect([again.phase.at, texts(again)]).toEqual(['here', ['milk']])
-  expect(await fixture.give(again, add('tea'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(again, add('tea'))).toMatchObject({ ok: true })
 })

@@ -2,7 +2,7 @@ import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import type { ReplicaBody } from '../../shared/replica/state-machine.ts'
 import { Replica } from '../../shared/replica/replica.ts'
-import { birthOf, ownerOf, sessionName } from '../../shared/replica/session-name.ts'
+import { sessionCreatedAt, ownerOf, sessionName } from '../../shared/replica/session-name.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
 import { Adder, command, UNHASHED } from './log.ts'
 
@@ -36,14 +36,14 @@ describe('session names', () => {
     const now = Date.UTC(2099, 11, 31)
     const name = sessionName(now, '0123456789abcdef0123456789abcdef')
     expect(name).toMatch(/^[a-z0-9_-]{1,40}$/)
-    expect([birthOf(name), ownerOf(name)]).toEqual([now, '0123456789abcdef0123456789ab'])
-    expect(birthOf(sessionName(12.9, 'own'))).toBe(12)
-    expect([birthOf(sessionName(0, 'own')), ownerOf(sessionName(0, 'a_b'))]).toEqual([0, 'a_b'])
+    expect([sessionCreatedAt(name), ownerOf(name)]).toEqual([now, '0123456789abcdef0123456789ab'])
+    expect(sessionCreatedAt(sessionName(12.9, 'own'))).toBe(12)
+    expect([sessionCreatedAt(sessionName(0, 'own')), ownerOf(sessionName(0, 'a_b'))]).toEqual([0, 'a_b'])
   })
 
   test('C14: a session name from an older build has creation time 0 and is its own owner', () => {
     for (const name of ['0123456789abcdef0123456789abcdef', 't', 't5', 't_own', 'x5_own', 'at5_own', 't5_own.', 'tzzzzzzzzzzz_own']) {
-      expect([birthOf(name), ownerOf(name)]).toEqual([0, name])
+      expect([sessionCreatedAt(name), ownerOf(name)]).toEqual([0, name])
     }
   })
 })
@@ -184,12 +184,15 @@ describe('snapshots with session expiry', () => {
     expect(other.replica.isExpired(named(20))).toBe(true)
   })
 
-  test.each([[undefined], [-1], ['x'], [Number.NaN], [{}]])('C14: a snapshot at a level with expiry is rejected if forgottenAt is %s', (forgottenAt) => {
-    const fixture = new Fixture(FEW)
-    const before = fixture.replica.snapshot()
-    expect(fixture.replica.restore({ ...(before as object), forgottenAt })).toBe(false)
-    expect(fixture.replica.snapshot()).toEqual(before)
-  })
+  test.each([[undefined], [-1], ['x'], [Number.NaN], [{}]])(
+    'C14: a snapshot at a level with expiry is rejected if forgottenAt is %s',
+    (forgottenAt) => {
+      const fixture = new Fixture(FEW)
+      const before = fixture.replica.snapshot()
+      expect(fixture.replica.restore({ ...(before as object), forgottenAt })).toBe(false)
+      expect(fixture.replica.snapshot()).toEqual(before)
+    },
+  )
 
   test('C14: a level 1 snapshot is rejected if it has forgottenAt', () => {
     const fixture = new Fixture(FEW, 1)

@@ -29,11 +29,11 @@ async function partition(rooms: Rooms, tabs: readonly [RoomTab, RoomTab]): Promi
 
 test("O5: after two clusters of a room reconnect, each side's agreed commands are applied once and in order", async () => {
   const { rooms, tabs } = await two()
-  await rooms.ask(tabs[0], 'say', 'hello')
+  await rooms.submitAndWait(tabs[0], 'say', 'hello')
   await partition(rooms, tabs)
   for (const word of ['one', 'two', 'three']) {
-    expect(await rooms.ask(tabs[0], 'say', `a ${word}`)).toMatchObject([0, expect.any(Number)])
-    expect(await rooms.ask(tabs[1], 'say', `b ${word}`)).toMatchObject([0, expect.any(Number)])
+    expect(await rooms.submitAndWait(tabs[0], 'say', `a ${word}`)).toMatchObject([0, expect.any(Number)])
+    expect(await rooms.submitAndWait(tabs[1], 'say', `b ${word}`)).toMatchObject([0, expect.any(Number)])
   }
   tabs[0].host.options.transport.heal()
   await rooms.until(() => tabs.every((tab) => said(tab).length === 7 && !tab.isMoving))
@@ -45,9 +45,9 @@ test("O5: after two clusters of a room reconnect, each side's agreed commands ar
 test("O5: commands that are pending when two clusters reconnect run after that side's agreed ones", async () => {
   const { rooms, tabs } = await two()
   const { stuck, leader } = await partition(rooms, tabs)
-  for (const word of ['one', 'two']) await rooms.ask(stuck, 'say', word)
-  await rooms.ask(leader, 'say', 'elsewhere')
-  void rooms.give(stuck, 'say', 'three')
+  for (const word of ['one', 'two']) await rooms.submitAndWait(stuck, 'say', word)
+  await rooms.submitAndWait(leader, 'say', 'elsewhere')
+  void rooms.submit(stuck, 'say', 'three')
   tabs[0].host.options.transport.heal()
   await rooms.until(() => tabs.every((tab) => said(tab).length === 4 && !tab.isMoving))
   expect(said(stuck).filter((word) => word !== 'elsewhere')).toEqual(['one', 'two', 'three'])

@@ -6,7 +6,7 @@ import type { Entry } from '../../shared/raft/types.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { HISTORY_BYTES, type NumberedCall } from '../../shared/room/history.ts'
 import { missingCommands } from '../../shared/room/missing-commands.ts'
-import { packGiven } from '../../shared/room/payload.ts'
+import { packCall } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packState, unpackState } from '../../shared/wire/snapshot.ts'
 
@@ -25,7 +25,7 @@ function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
 
 function run(room: RoomReplica, calls: readonly NumberedCall[]): readonly Entry[] {
   return calls.map(({ session, seq, ...call }) => {
-    const { bytes } = room.completing.complete(room.completing.applied(), packGiven(call))
+    const { bytes } = room.completing.complete(room.completing.applied(), packCall(call))
     const body = { type: 'command', command: { header: { session, seq, settled: seq - 1 }, bytes } } as const
     const entry = { index: room.lastApplied + 1, term: 1, time: 0, body }
     room.apply(entry)

@@ -28,23 +28,23 @@ async function bothForced(words: readonly string[], padding = ''): Promise<{ roo
   await forceNewCluster(rooms, ben)
   const others = [await rooms.tab(new Machine(), 'cleo'), await rooms.tab(new Machine(), 'dan')]
   await rooms.until(() => ann.status.voters.length === 3 && others.every(({ status }) => status.voters.length === 3))
-  for (const word of words) void rooms.give(ann, 'say', { word, padding })
+  for (const word of words) void rooms.submit(ann, 'say', { word, padding })
   await rooms.until(() => said(ann).length === words.length)
   cut(ann, 'cleo', 'dan')
   for (const tab of others) tab.leave()
   await forceNewCluster(rooms, ann)
-  await rooms.until(() => ann.areCopiesIn)
+  await rooms.until(() => ann.isReconciled)
   return { rooms, ann, ben }
 }
 
 async function reconnect(rooms: Rooms, tab: RoomTab, ben: RoomTab): Promise<void> {
   ben.host.options.transport.heal()
-  await rooms.until(() => tab.host.cluster === ben.host.cluster && tab.areCopiesIn && said(ben).length === said(tab).length)
+  await rooms.until(() => tab.host.cluster === ben.host.cluster && tab.isReconciled && said(ben).length === said(tab).length)
 }
 
 test('O5: a command from before a forced new cluster is rerun when that cluster merges into another, even after a reload', async () => {
   const { rooms, ann, ben } = await bothForced(['before'])
-  await rooms.ask(ann, 'say', { word: 'after' })
+  await rooms.submitAndWait(ann, 'say', { word: 'after' })
   ann.leave()
   await reconnect(rooms, await rooms.tab(rooms.first, 'ann2'), ben)
   expect(said(ben)).toEqual(['before', 'after'])

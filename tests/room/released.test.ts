@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { foundNext } from '../../shared/recovery/new-cluster.ts'
-import { afterLog, readJournal, storedLog } from '../../shared/supervisor/stored-log.ts'
+import { createNextCluster } from '../../shared/recovery/new-cluster.ts'
+import { replayLog, readJournal, storedLog } from '../../shared/supervisor/stored-log.ts'
 import type { NodeRecord } from '../../shared/supervisor/ports.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { missingCommands } from '../../shared/room/missing-commands.ts'
@@ -39,18 +39,18 @@ async function openReleased(): Promise<{ readonly rooms: Rooms; readonly browser
 
 test('a room stored by build 17beb1e opens with its full state and accepts new commands', async () => {
   const { rooms, tab } = await openReleased()
-  await rooms.ask(tab, 'say', { word: 'new' })
+  await rooms.submitAndWait(tab, 'say', { word: 'new' })
   expect(tab.replica.agreed).toEqual({ said: [...WORDS, 'new'] })
 })
 
 test('O7: the logged commands of a room stored by build 17beb1e survive a forced new cluster', async () => {
   const { rooms, browser, tab } = await openReleased()
   const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
-  const cluster = await foundNext({ ...browser.options('founder'), randomId: () => 'founder' }, empty, tab.host, 1)
+  const cluster = await createNextCluster({ ...browser.options('founder'), randomId: () => 'founder' }, empty, tab.host, 1)
   const founder = (await browser.registry.nodes(ROOM)).find((record) => record.cluster === cluster)!
   const read = await readJournal(browser.disk, founder.node)
   if (!read.ok) throw new Error('the founder has no journal')
   const log = storedLog(read.value)
-  const missing = missingCommands({ log, replica: afterLog(empty(), log)! }, empty())
+  const missing = missingCommands({ log, replica: replayLog(empty(), log)! }, empty())
   expect(missing.map(({ argument }) => argument)).toEqual(WORDS.slice(-21).map((word) => ({ word })))
 })

@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, test, type TestContext } from 'vitest'
-import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
-import { introducedAt } from '../../shared/adapters/signaling-client.ts'
+import { openHeadlessMesh } from '../../shared/adapters/headless-mesh.ts'
+import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import { newTab } from '../../client/network/lazy-mesh.ts'
 import { openRoom } from '../../library/room/open-in-node.ts'
-import { openRoomIn, type RoomPlace, type SomeOptions } from '../../library/room/open.ts'
+import { openRoomIn, type RoomEnvironment, type UntypedRoomOptions } from '../../library/room/open.ts'
 import { startServer } from '../../server/server.ts'
 import { openLink } from '../../shared/supervisor/connect.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
@@ -28,13 +28,15 @@ type SeatRoom = Awaited<ReturnType<typeof openApp>>
 async function openPage(browser: NodeBrowser, link: string): Promise<SeatRoom> {
   const ports = browser.ports()
   const [server = '', secret = ''] = link.split('#')
-  const meshOptions = { clock: ports.clock, introduceBy: introducedAt(server, ports.clock), isInServer: false }
+  const meshOptions = { clock: ports.clock, introduceBy: signalingAt(server, ports.clock), isInServer: false }
   const page = { ports, newTab, watch: () => () => {}, build: 'test', device: 'phone', isSeen: () => true } as const
-  const open: RoomPlace['open'] = async (about, begin) => {
-    const opened = await openLink({ ...about, ...page, connect: (tab, keys) => meshInNode(tab, keys, meshOptions) }, (given) => begin(given))
+  const open: RoomEnvironment['open'] = async (about, begin) => {
+    const opened = await openLink({ ...about, ...page, connect: (tab, keys) => openHeadlessMesh(tab, keys, meshOptions) }, (given) =>
+      begin(given),
+    )
     return { ...opened, leave: async () => opened.leave() }
   }
-  const room = await openRoomIn({ ports, notes: new Map(), server, secret, linkTo: () => link, open }, APP as unknown as SomeOptions)
+  const room = await openRoomIn({ ports, notes: new Map(), server, secret, linkTo: () => link, open }, APP as unknown as UntypedRoomOptions)
   return room as unknown as SeatRoom
 }
 

@@ -1,14 +1,14 @@
 /** An in-memory test environment for rooms: browsers and their tabs, all running the same app. */
 import { expect } from 'vitest'
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
-import { beginWith, storeFounder } from '../../shared/supervisor/create-node.ts'
+import { createSeededNode, storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import type { Rules } from '../../shared/room/room-replica.ts'
-import { packGiven } from '../../shared/room/payload.ts'
+import { packCall } from '../../shared/room/payload.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { roomKind } from '../../shared/room/recovery-strategy.ts'
+import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 
 export type RoomTab = ClusterClient<RoomAnswer, RoomReplica>
@@ -29,7 +29,9 @@ export class Rooms {
     const machine = new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
     machine.begin(plain(start, 'start'), 0)
     const options = { ...rooms.first.options('founding'), room: ROOM }
-    const created = await storeFounder(options, { cluster: '0'.repeat(32) }, (identity) => beginWith(options.disk, identity, machine))
+    const created = await storeFirstNode(options, { cluster: '0'.repeat(32) }, (identity) =>
+      createSeededNode(options.disk, identity, machine),
+    )
     expect(created?.ok).toBe(true)
     return rooms
   }
@@ -44,7 +46,9 @@ export class Rooms {
     const replication = replicationOf(version, REPLICA)
     const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
     const options = { ...ports, replication, clock, transport: net.open(name), randomId: () => `${name}-${++this.#ids}` }
-    const opened = new ClusterClient(options, roomKind(replication, this.rules(version, skew), name), { changed: () => {} }).begin()
+    const opened = new ClusterClient(options, roomRecoveryStrategy(replication, this.rules(version, skew), name), {
+      changed: () => {},
+    }).begin()
     await this.pass(50)
     return opened
   }
@@ -58,13 +62,13 @@ export class Rooms {
     expect(condition()).toBe(true)
   }
 
-  give(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
-    return tab.submit(packGiven({ name, argument, by: 'somebody', version }))
+  submit(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
+    return tab.submit(packCall({ name, argument, by: 'somebody', version }))
   }
 
-  async ask(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
+  async submitAndWait(tab: RoomTab, name: string, argument: unknown = null, version = 1): Promise<RoomAnswer> {
     let answer: RoomAnswer | null = null
-    void this.give(tab, name, argument, version).then((given) => (answer = given))
+    void this.submit(tab, name, argument, version).then((given) => (answer = given))
     await this.until(() => answer !== null)
     return answer!
   }

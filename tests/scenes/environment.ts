@@ -4,7 +4,7 @@ import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Index, NodeId } from '../../shared/raft/types.ts'
 import { Cluster } from '../support/cluster.ts'
 import type { Filter } from '../support/cluster-network.ts'
-import { Roads } from '../support/cluster-latency.ts'
+import { DelayedNetwork } from '../support/cluster-latency.ts'
 import { entryText, messageLine, nodeLine, saveLine } from './trace.ts'
 
 const DELIVERIES_MAX = 2_000
@@ -22,7 +22,7 @@ interface Observed {
 
 const NOTHING: Observed = { lines: new Map(), applied: new Map(), refused: new Map(), answered: new Map(), sent: 0, saves: 0 }
 
-export class Stage {
+export class SceneEnvironment {
   readonly cluster: Cluster
   readonly #slow = new Set<NodeId>()
   #observed: Observed = NOTHING
@@ -82,7 +82,7 @@ export class Stage {
   /** Lets time pass. Messages arrive immediately, or after `latency` milliseconds. */
   pass(ms: number, latency = 0): void {
     const terms = new Map(this.cluster.ids.map((id) => [id, this.cluster.node(id).currentTerm]))
-    this.#summarize(() => (latency === 0 ? this.cluster.pass(ms) : new Roads(this.cluster, () => latency).pass(ms)))
+    this.#summarize(() => (latency === 0 ? this.cluster.pass(ms) : new DelayedNetwork(this.cluster, () => latency).pass(ms)))
     if (this.cluster.ids.every((id) => this.cluster.node(id).currentTerm === terms.get(id))) this.#output.push('  no term has changed')
   }
 

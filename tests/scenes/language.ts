@@ -7,14 +7,14 @@ import type { Settings } from '../../shared/raft/node.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { Cluster } from '../support/cluster.ts'
 import type { Filter } from '../support/cluster-network.ts'
-import { Stage } from './environment.ts'
+import { SceneEnvironment } from './environment.ts'
 
 /** Plays a scene and returns the regenerated file. Throws, naming the command, if one cannot be parsed or executed. */
 export function play(scene: string): string {
   const played: string[] = []
   const lines = scene.split('\n').filter((line) => /^(#|>|$)/.test(line))
   const drawn: string[] = []
-  let environment: Stage | null = null
+  let environment: SceneEnvironment | null = null
   for (const line of lines) {
     played.push(line)
     if (!line.startsWith('>')) continue
@@ -24,9 +24,9 @@ export function play(scene: string): string {
         drawn.push(command.slice('draw '.length))
         continue
       }
-      environment ??= drawn.length > 0 ? new Stage(Cluster.draw(...drawn)) : null
+      environment ??= drawn.length > 0 ? new SceneEnvironment(Cluster.draw(...drawn)) : null
       if (environment === null) {
-        environment = new Stage(createCluster(command))
+        environment = new SceneEnvironment(createCluster(command))
         continue
       }
       run(environment, command)
@@ -64,7 +64,7 @@ function createCluster(command: string): Cluster {
   return Cluster.with(voters, { learners: of('learners'), strangers: of('strangers'), settings })
 }
 
-type Handler = (environment: Stage, ...parts: readonly string[]) => unknown
+type Handler = (environment: SceneEnvironment, ...parts: readonly string[]) => unknown
 
 /** Command patterns, tried in order. Each handler receives the capture groups. */
 const COMMANDS: readonly (readonly [RegExp, Handler])[] = [
@@ -94,7 +94,7 @@ const COMMANDS: readonly (readonly [RegExp, Handler])[] = [
   [/^(\S+) sets voters ([^,]+)(?:, learners (.+))?$/, ({ cluster }, id, voters, more) => cluster.change(id, names(voters), names(more))],
 ]
 
-function run(environment: Stage, command: string): void {
+function run(environment: SceneEnvironment, command: string): void {
   for (const [pattern, handler] of COMMANDS) {
     const found = pattern.exec(command)
     if (found !== null) return void handler(environment, ...found.slice(1))

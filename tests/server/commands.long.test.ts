@@ -10,7 +10,7 @@ import { ownCertificate } from '../../server/http/certificate.ts'
 import { startServer } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
-import { emptyPage, startApart } from '../support/site.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
 import {
   cleanups,
   fileIn,
@@ -118,7 +118,7 @@ describe('flotilla keep', () => {
   test('`flotilla keep` reports a list as kept only once it has arrived, and hands it over despite a second Ctrl-C', async () => {
     const { port } = await startKeeper(newFolder())
     const browser = new NodeBrowser(port)
-    const secret = await browser.found('Tent')
+    const secret = await browser.createList('Tent')
     const keep = flotilla(newFolder(), 'keep', `http://localhost:${port}/#${secret}`)
     await keep.prints('There is no copy here yet')
     expect(keep.output()).not.toContain(KEEPS)
@@ -172,7 +172,7 @@ describe('flotilla keep', () => {
 })
 
 test.each(['SIGINT', 'SIGHUP'] as const)('a server that gets %s twice still hands its list over to the only tab', async (signal) => {
-  const { child, port } = await startApart(emptyPage(), 0, 'localhost', [], { KEEP: releasedFolder() })
+  const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: releasedFolder() })
   cleanups.push(() => child.kill('SIGKILL'))
   const tab = await new NodeBrowser(port).open(first.secret)
   expect(await tab.add('Lamp')).toMatchObject({ ok: true })

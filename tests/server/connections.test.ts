@@ -16,12 +16,12 @@ import { SocketServer } from '../../server/signaling/socket-server.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { freePort } from '../support/free-port.ts'
 import { builtPage } from '../support/site.ts'
-import { connect, ended, joined, mint, ROOM, said, start, using, type TestSocket } from './fixture.ts'
+import { connect, ended, joined, randomToken, ROOM, said, start, using, type TestSocket } from './fixture.ts'
 
 const UNLIMITED = { perSecond: 1e9, burst: 1e9 }
 const FAST: Partial<ServerLimits> = { signals: UNLIMITED, addressBytes: UNLIMITED }
 const SIGNAL = new Uint8Array(LIMITS.signalBytes)
-const joinPacket = (tab: string): string => `421${JSON.stringify(['join', { room: ROOM, tab, token: mint() }])}`
+const joinPacket = (tab: string): string => `421${JSON.stringify(['join', { room: ROOM, tab, token: randomToken() }])}`
 
 async function openWebSocket(port: number): Promise<WebSocket> {
   const socket = new WebSocket(`ws://localhost:${port}/socket.io/?EIO=4&transport=websocket`).on('error', () => {})
@@ -101,7 +101,7 @@ test('N5: a WebSocket that sends pings and never reads the pongs is disconnected
 test.each(['websocket', 'polling'])('N5: a %s client that keeps reading can receive more than its send buffer limit', async (transport) => {
   const { port, counts } = await start(FAST)
   const reader = using(await connect(port, [transport]))
-  await reader.ask('join', { room: ROOM, tab: 'reader', token: mint() })
+  await reader.ask('join', { room: ROOM, tab: 'reader', token: randomToken() })
   const sender = using(await joined(port, 'sender'))
   for (let round = 0; round < 6; round++) {
     expect(await send(sender, 'reader', MEGABYTE / 2)).toBe(true)
@@ -133,7 +133,7 @@ test("N5: signaling inside an app's own server disconnects a client that does no
   await stalledPolling((http.address() as AddressInfo).port, 'stalled', '/flotilla/')
   const left: string[] = []
   const listener = { joined() {}, left: ({ tab }: { readonly tab: string }) => void left.push(tab), signal() {}, replaced() {} }
-  const sender = signaling.takeSeat({ room: ROOM, tab: 'sender', token: mint() }, listener)
+  const sender = signaling.takeSeat({ room: ROOM, tab: 'sender', token: randomToken() }, listener)
   for (let sent = 0; sent < 3 * MEGABYTE; sent += SIGNAL.length) sender.signal('stalled', SIGNAL)
   await new Promise(setImmediate)
   expect(left).toEqual(['stalled'])
@@ -190,7 +190,7 @@ test("K10: a room's Keep requests are refused while too many are pending at the 
   ended.push(() => socketServer.close())
   await once(http, 'listening')
   const socket = using(await joined((http.address() as AddressInfo).port, 'a'))
-  const keep = (): Promise<unknown> => socket.ask('keep', { secret: mint(), on: true })
+  const keep = (): Promise<unknown> => socket.ask('keep', { secret: randomToken(), on: true })
   const first = keep()
   expect(await keep()).toEqual({ ok: false, refusal: 'too-fast' })
   release()

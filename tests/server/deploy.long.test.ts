@@ -62,8 +62,7 @@ async function runInstruction(image: Image, word: string, rest: string, stages: 
     case 'COPY': {
       const [, stage, from, to] = /^(?:--from=(\w+) )?(\S+) (\S+)$/.exec(rest)!
       const isWanted = (path: string): boolean => !IGNORED.includes(relative(ROOT, path))
-      if (stage === undefined)
-        return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
+      if (stage === undefined) return cpSync(join(ROOT, from!), join(image.root, image.workdir, to!), { recursive: true, filter: isWanted })
       return cpSync(stages.get(stage)!.root + from!, image.root + to!, { recursive: true })
     }
     case 'RUN':

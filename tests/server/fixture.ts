@@ -6,12 +6,12 @@ import type { ServerLimits } from '../../server/signaling/limits.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 
 export const ROOM = 'r'.repeat(22)
-export const mint = (): string => randomBytes(16).toString('base64url')
+export const randomToken = (): string => randomBytes(16).toString('base64url')
 
 export interface TestSocket {
   readonly socket: Socket
   /** Everything that the server has sent, in order. */
-  readonly heard: readonly unknown[]
+  readonly received: readonly unknown[]
   /** Emits an event and resolves to the server's acknowledgement. */
   ask(event: string, ...args: readonly unknown[]): Promise<unknown>
   /** Resolves to the first matching event, whether already received or still to come. */
@@ -39,7 +39,7 @@ export async function connect(
   })
   return {
     socket,
-    heard,
+    received: heard,
     ask: (event, ...args) => new Promise((resolve) => socket.emit(event, ...args, resolve)),
     async until(matches) {
       for (;;) {
@@ -51,7 +51,12 @@ export async function connect(
   }
 }
 
-export async function joined(port: number, tab: string, room = ROOM, token = mint()): Promise<TestSocket & { readonly answer: unknown }> {
+export async function joined(
+  port: number,
+  tab: string,
+  room = ROOM,
+  token = randomToken(),
+): Promise<TestSocket & { readonly answer: unknown }> {
   const socket = await connect(port)
   return { ...socket, answer: await socket.ask('join', { room, tab, token }) }
 }

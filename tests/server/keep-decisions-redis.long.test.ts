@@ -36,19 +36,23 @@ describe.runIf(hasRedis).concurrent('Keep and Stop on servers that share a Redis
     ['active', Infinity],
     ['idle', 500],
   ] as const)
-    test(`A18: after a Stop on one of two servers, the tab of an ${state} list becomes the only voter of the same cluster`, LONG, async () => {
-      const { servers, untilKept } = await installation(0, 0)
-      const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter }))
-      await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
-      const { cluster } = tab.client.host
-      expect(await tab.keep(false)).toBeNull()
-      await untilKept([0, 0])
-      await tab.until(() => keepersOf(tab).length === 0)
-      expect(tab.client.status.voters).toEqual([tab.client.status.id])
-      expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-      expect(tab.client.host.cluster).toBe(cluster)
-      await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
-    })
+    test(
+      `A18: after a Stop on one of two servers, the tab of an ${state} list becomes the only voter of the same cluster`,
+      LONG,
+      async () => {
+        const { servers, untilKept } = await installation(0, 0)
+        const { tab, secret } = await keptList(servers[0], 2, new NodeBrowser(servers[0].port, { restAfter }))
+        await vi.waitFor(() => expect(tab.client.status.voters).toHaveLength(restAfter === Infinity ? 3 : 1), SOON)
+        const { cluster } = tab.client.host
+        expect(await tab.keep(false)).toBeNull()
+        await untilKept([0, 0])
+        await tab.until(() => keepersOf(tab).length === 0)
+        expect(tab.client.status.voters).toEqual([tab.client.status.id])
+        expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+        expect(tab.client.host.cluster).toBe(cluster)
+        await vi.waitFor(() => expect(servers.flatMap(({ folder }) => filesWith(folder, secret))).toEqual([]), SOON)
+      },
+    )
 
   test('K11: a Stop made during a Redis outage reaches the other server afterwards, which logs the deletion', LONG, async () => {
     const { servers, keptLists, untilKept, withoutRedis } = await installation(0, 0)

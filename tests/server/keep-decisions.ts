@@ -89,7 +89,7 @@ interface KeptList {
 
 /** Creates a kept list with the item Tent, open in one tab. Waits until `keepers` keepers are members and one of them leads. */
 export async function keptList({ port }: TestServer, keepers = 1, browser = new NodeBrowser(port)): Promise<KeptList> {
-  const secret = await browser.found('Tent')
+  const secret = await browser.createList('Tent')
   const tab = await browser.open(secret)
   cleanups.push(() => tab.close())
   expect(await tab.keep(true)).toBeNull()

@@ -42,7 +42,7 @@ async function damagedList(damage: Damage): Promise<DamagedList> {
   const first = await startServer({ port: 0, host: 'localhost', keep })
   const { port } = first
   const [stale, author] = [new NodeBrowser(port), new NodeBrowser(port)]
-  const secret = await stale.found('Tent')
+  const secret = await stale.createList('Tent')
   const creator = await stale.open(secret)
   expect(await creator.keep(true)).toBeNull()
   await creator.until(isKept)

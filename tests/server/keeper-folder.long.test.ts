@@ -157,16 +157,19 @@ describe.concurrent("a keeper's folder", () => {
     tab.close()
   })
 
-  test.each(['node/', 'room-of/', 'machine', 'person'])('K31: all lists are still served when the records under %s are unreadable', async (prefix) => {
-    const folder = releasedFolder()
-    await withStorage(folder, async (storage) => storage.write((await storage.keysUnder(prefix)).map((key) => put(prefix + key, '{"'))))
-    const server = await startKeeper(folder)
-    await expectServed(server)
-    const tab = await new NodeBrowser(server.port).open(first.secret)
-    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-    expect(server.events.includes('damaged-record')).toBe(prefix !== 'room-of/')
-    tab.close()
-  })
+  test.each(['node/', 'room-of/', 'machine', 'person'])(
+    'K31: all lists are still served when the records under %s are unreadable',
+    async (prefix) => {
+      const folder = releasedFolder()
+      await withStorage(folder, async (storage) => storage.write((await storage.keysUnder(prefix)).map((key) => put(prefix + key, '{"'))))
+      const server = await startKeeper(folder)
+      await expectServed(server)
+      const tab = await new NodeBrowser(server.port).open(first.secret)
+      expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+      expect(server.events.includes('damaged-record')).toBe(prefix !== 'room-of/')
+      tab.close()
+    },
+  )
 
   test('K31: a table that is damaged while the database is open is repaired when a read hits the damage', async () => {
     const folder = releasedFolder()

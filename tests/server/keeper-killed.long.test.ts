@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { emptyPage, startApart } from '../support/site.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 
 const KILLS = 30
@@ -13,12 +13,12 @@ const EDITS = 1_000
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 const page = emptyPage()
-const startServer = (port: number) => startApart(page, port, 'localhost', [], { KEEP: join(folder, 'lists') })
+const startServer = (port: number) => spawnServer(page, port, 'localhost', [], { KEEP: join(folder, 'lists') })
 
 test("K10: no agreed edit is lost or duplicated when the keeper's process is killed thirty times", { timeout: 600_000 }, async () => {
   let { child, port } = await startServer(0)
   const browser = new NodeBrowser(port)
-  const secret = await browser.found()
+  const secret = await browser.createList()
   const tab = await browser.open(secret)
   expect(await tab.keep(true)).toBeNull()
   await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id)

@@ -35,7 +35,7 @@ test.each([
 ])('K21: a list whose unfinished union is too large %s is closed and counted, and its tab loses nothing', async (_, sessions) => {
   const { port, counts } = await start({}, { keep: newFolder(), keeperLimits: { listBytes: MEGABYTE / 4 } })
   const browser = new NodeBrowser(port)
-  const tab = await browser.open(await browser.found('Tent'))
+  const tab = await browser.open(await browser.createList('Tent'))
   expect(await tab.keep(true)).toBeNull()
   await tab.until(({ client: { status } }) => status.leader !== null && status.leader !== status.id && status.voters.length === 1)
   expect(await tab.add('Lamp')).toMatchObject({ ok: true })

@@ -15,7 +15,7 @@ test('K10 G10: after a keeper is restored from a backup, an open tab merges its 
   const first = await start({}, { keep })
   const { port } = first
   const home = new NodeBrowser(port)
-  const secret = await home.found('Tent')
+  const secret = await home.createList('Tent')
   const before = await home.open(secret)
   await before.keep(true)
   await before.until(isServed)

@@ -33,7 +33,7 @@ async function start(options: Partial<ServerOptions> = { keep: emptyFolder() }):
 /** Creates a kept list that is open in one tab and led by the keeper. */
 async function createKeptList(port: number, ...items: readonly string[]): Promise<{ readonly secret: string; readonly tab: NodeTab }> {
   const browser = new NodeBrowser(port)
-  const secret = await browser.found(...items)
+  const secret = await browser.createList(...items)
   const tab = await browser.open(secret)
   expect(await tab.keep(true)).toBeNull()
   await tab.until(isKept)
@@ -48,7 +48,7 @@ describe.concurrent('Keeper', () => {
   test('K10: after all tabs have closed, a new browser gets the kept list and can edit it', async () => {
     const { port } = await start()
     const home = new NodeBrowser(port)
-    const secret = await home.found('Tent')
+    const secret = await home.createList('Tent')
     const first = await home.open(secret)
     await first.add('Lamp')
     expect(await first.keep(true)).toBeNull()
@@ -137,13 +137,13 @@ describe.concurrent('Keeper', () => {
   test('K10: Keep is refused with a reason for a wrong secret, a full folder, too many lists or too many new lists', async () => {
     const { port: small } = await start({ keep: emptyFolder(), keeperLimits: { bytes: 0 } })
     const home = new NodeBrowser(small)
-    const third = await home.open(await home.found())
+    const third = await home.open(await home.createList())
     expect(await third.keep(true)).toBe('too-many-lists')
     third.close()
     const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1, newAnHour: 2 } })
     const { tab } = await createKeptList(port)
     const browser = new NodeBrowser(port)
-    const second = await browser.open(await browser.found())
+    const second = await browser.open(await browser.createList())
     expect(await second.keep(true, 'A'.repeat(22))).toBe('malformed')
     expect(await second.keep(true)).toBe('too-many-lists')
     await tab.keep(false)
@@ -156,7 +156,7 @@ describe.concurrent('Keeper', () => {
   test('a server without a keeper folder refuses Keep with `no-keeper`', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
-    const tab = await browser.open(await browser.found())
+    const tab = await browser.open(await browser.createList())
     expect(await tab.keep(true)).toBe('no-keeper')
     tab.close()
   })
@@ -180,7 +180,7 @@ describe.concurrent('Keeper', () => {
   test('`flotilla keep LINK` keeps a list from another process when the server has no keeper', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
-    const secret = await browser.found('Tent')
+    const secret = await browser.createList('Tent')
     const tab = await browser.open(secret)
     const child = spawn(process.execPath, ['--import', 'tsx', 'server/keeper/main.ts', `http://localhost:${port}/#${secret}`], {
       env: { ...process.env, KEEP: emptyFolder() },

@@ -7,14 +7,14 @@ import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { portsOn } from '../../server/keeper/ports.ts'
-import { seatedBy } from '../../server/keeper/local-signaling.ts'
+import { localSignaling } from '../../server/keeper/local-signaling.ts'
 import { serveList } from '../../server/keeper/list-member.ts'
 import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { createList } from '../../client/tab/create-list.ts'
 import { balance } from '../support/balancer.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
 import { bytesOf } from '../../client/tab/encode-command.ts'
-import { ended, joined, mint, start } from './fixture.ts'
+import { ended, joined, randomToken, start } from './fixture.ts'
 
 setFlagsFromString('--expose-gc')
 const collect = runInNewContext('gc') as () => void
@@ -39,7 +39,7 @@ async function heapGrowth(rounds: number, play: (round: number) => Promise<void>
 test('the server retains no memory, rooms or tabs after a thousand tabs join and leave', async () => {
   const { port } = await start({ connects: { perSecond: 10_000, burst: 10_000 } })
   const growth = await heapGrowth(50, async () => {
-    const room = mint()
+    const room = randomToken()
     const tabs = await Promise.all(Array.from({ length: 20 }, (_, k) => joined(port, `tab${k}`, room)))
     for (const { socket } of tabs) socket.disconnect()
   })
@@ -58,7 +58,7 @@ test('opening and closing a kept list a hundred times leaks no memory', async ()
   if (!created.ok) throw new Error(created.error.type)
   const takeSeat = () => ({ joined: { tabs: [], ice: [] }, signal() {}, leave() {} })
   const growth = await heapGrowth(100, async () => {
-    const list = await serveList(openPorts(), created.value, (request) => seatedBy(takeSeat, request, clock, () => {}), true)
+    const list = await serveList(openPorts(), created.value, (request) => localSignaling(takeSeat, request, clock, () => {}), true)
     await list.close(0)
   })
   expect(growth).toBeLessThan(3)
@@ -75,7 +75,7 @@ test('twenty tabs that reconnect 25 times leak no connections, timers or memory'
   ended.push(close)
   const open = async () => {
     const browsers = [new NodeBrowser(port), new NodeBrowser(port)]
-    const secret = await browsers[0]!.found('Tent')
+    const secret = await browsers[0]!.createList('Tent')
     return Promise.all(browsers.map((browser) => browser.open(secret)))
   }
   const tabs = (await Promise.all(Array.from({ length: 10 }, open))).flat()
@@ -112,7 +112,7 @@ test("memory and the keeper's folder do not grow between 5,000 and 10,000 edits"
   ended.push(() => rmSync(folder, { recursive: true }))
   const storage = new KeeperStorage(join(folder, 'lists'))
   const browser = new BrowserOnDisk((await start()).port, storage)
-  const tab = await browser.open(await browser.found())
+  const tab = await browser.open(await browser.createList())
   const sizes: number[] = []
   const growth = await heapGrowth(50, async () => {
     const texts = Array.from({ length: 100 }, (_, k) => `${k} `.padEnd(500, 'tent '))

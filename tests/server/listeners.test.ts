@@ -10,9 +10,9 @@ import { text } from 'node:stream/consumers'
 import type { TLSSocket } from 'node:tls'
 import { io } from 'socket.io-client'
 import { describe, expect, test } from 'vitest'
-import { addressesOutside, isFromHere, localName, reachable } from '../../server/http/public-urls.ts'
+import { publicUrls, isLocalRequest, localName, reachable } from '../../server/http/public-urls.ts'
 import { ownCertificate, type Certificate } from '../../server/http/certificate.ts'
-import { ended, mint, ROOM, start } from './fixture.ts'
+import { ended, randomToken, ROOM, start } from './fixture.ts'
 
 async function folder(): Promise<string> {
   const made = await mkdtemp(join(tmpdir(), 'flotilla-'))
@@ -64,7 +64,7 @@ describe('https', () => {
     for (const transport of ['websocket', 'polling']) {
       const socket = io(`https://localhost:${port}`, { transports: [transport], rejectUnauthorized: false, forceNew: true })
       ended.push(() => socket.disconnect())
-      expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: mint() })).toMatchObject({ ok: true })
+      expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({ ok: true })
     }
     await server.close()
     await expect(getHttps(`https://localhost:${port}/`)).rejects.toThrow('ECONNREFUSED')
@@ -111,17 +111,20 @@ test('the server process uses the certificate from TLS_CERT and TLS_KEY, and the
 }, 60_000)
 
 describe('Behind a proxy with a path prefix', () => {
-  test.each(['/lists/', '/'])('with a prefix in the public URL, the server serves the page, health check and signaling under %s', async (prefix) => {
-    const { port } = await start({}, { dist: await site(), publicUrl: 'https://example.net/lists/' })
-    const url = `http://localhost:${port}${prefix}`
-    expect(await (await fetch(url)).text()).toContain('<meta name="secure" content="https://example.net/lists/" />')
-    expect((await fetch(`${url}healthz`)).status).toBe(200)
-    for (const transport of ['websocket', 'polling']) {
-      const socket = io(`http://localhost:${port}`, { path: `${prefix}socket.io/`, transports: [transport], forceNew: true })
-      ended.push(() => socket.disconnect())
-      expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: mint() })).toMatchObject({ ok: true })
-    }
-  })
+  test.each(['/lists/', '/'])(
+    'with a prefix in the public URL, the server serves the page, health check and signaling under %s',
+    async (prefix) => {
+      const { port } = await start({}, { dist: await site(), publicUrl: 'https://example.net/lists/' })
+      const url = `http://localhost:${port}${prefix}`
+      expect(await (await fetch(url)).text()).toContain('<meta name="secure" content="https://example.net/lists/" />')
+      expect((await fetch(`${url}healthz`)).status).toBe(200)
+      for (const transport of ['websocket', 'polling']) {
+        const socket = io(`http://localhost:${port}`, { path: `${prefix}socket.io/`, transports: [transport], forceNew: true })
+        ended.push(() => socket.disconnect())
+        expect(await socket.emitWithAck('join', { room: ROOM, tab: transport, token: randomToken() })).toMatchObject({ ok: true })
+      }
+    },
+  )
 
   test.each([
     ['/%23AAECAwQFBgcICQoLDA0ODw', './#AAECAwQFBgcICQoLDA0ODw'],
@@ -150,10 +153,10 @@ describe('Addresses for other devices', () => {
 
   test('the URLs for other devices start with the mDNS name, or consist only of the configured public URL or host', () => {
     const name = localName()
-    if (name !== null) expect(addressesOutside(here)[0]).toBe(`https://${name}:3443/`)
-    expect(addressesOutside({ ...here, publicUrl: 'https://example.net/lists/' })).toEqual(['https://example.net/lists/'])
-    expect(addressesOutside({ ...here, host: '192.0.2.7', httpsPort: null })).toEqual(['http://192.0.2.7:3000/'])
-    expect(addressesOutside({ ...here, host: 'localhost' })).toEqual([])
+    if (name !== null) expect(publicUrls(here)[0]).toBe(`https://${name}:3443/`)
+    expect(publicUrls({ ...here, publicUrl: 'https://example.net/lists/' })).toEqual(['https://example.net/lists/'])
+    expect(publicUrls({ ...here, host: '192.0.2.7', httpsPort: null })).toEqual(['http://192.0.2.7:3000/'])
+    expect(publicUrls({ ...here, host: 'localhost' })).toEqual([])
   })
 
   test.each([
@@ -221,7 +224,7 @@ describe('Addresses for other devices', () => {
     ]
     for (const headers of proxies) expect(await getAddresses(port, headers), JSON.stringify(headers)).toBeNull()
     const from = (remoteAddress: string) =>
-      isFromHere({
+      isLocalRequest({
         socket: { remoteAddress, localPort: 3000 },
         headers: { host: 'localhost:3000', connection: 'keep-alive' },
       } as unknown as IncomingMessage)

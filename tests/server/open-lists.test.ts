@@ -8,7 +8,7 @@ import { KeeperStorage } from '../../server/keeper/storage.ts'
 import { MEGABYTE } from '../../server/signaling/limits.ts'
 import type { ServerToClient } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { mintSecret, type EditSecret } from '../../shared/wire/share-link.ts'
+import { createSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { newFolder } from './folders.ts'
 
@@ -51,7 +51,7 @@ class Fixture {
   }
 
   /** Marks a list as kept, by default an invented one without data. Returns its room id. */
-  keep(secret = mintSecret(crypto.getRandomValues(new Uint8Array(16)))): string {
+  keep(secret = createSecret(crypto.getRandomValues(new Uint8Array(16)))): string {
     const { room } = keysOf(secret)
     this.#secrets.set(room, secret)
     return room

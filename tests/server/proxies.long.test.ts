@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 import { findProgram } from '../support/programs.ts'
 import { startCaddy, startNginx } from '../support/proxies.ts'
-import { ended, mint, ROOM, start } from './fixture.ts'
+import { ended, randomToken, ROOM, start } from './fixture.ts'
 
 /** Starts a server configured for a proxy, which allows four connections per address. Returns its port. */
 async function behindProxy(publicUrl: string): Promise<number> {
@@ -30,7 +30,7 @@ async function expectAll(url: string): Promise<void> {
     return socket
   }
   const join = (tab: string, transport: string) =>
-    connect(transport, `192.0.2.${tab.length}`).emitWithAck('join', { room: ROOM, tab, token: mint() })
+    connect(transport, `192.0.2.${tab.length}`).emitWithAck('join', { room: ROOM, tab, token: randomToken() })
   expect(await join('a', 'websocket')).toMatchObject({ ok: true, tabs: [] })
   expect(await join('bb', 'polling')).toMatchObject({ ok: true, tabs: ['a'] })
   expect(await join('ccc', 'websocket')).toMatchObject({ ok: true, tabs: ['a', 'bb'] })
@@ -39,11 +39,14 @@ async function expectAll(url: string): Promise<void> {
   expect(await new Promise((resolve) => refused.once('connect_error', ({ message }) => resolve(message)))).toBe('too-fast')
 }
 
-test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])('behind nginx with the page at %s, the page loads, tabs join, and a spoofed X-Forwarded-For is ignored', async (path) => {
-  const url = `http://localhost:${await freePort()}${path}`
-  ended.push(await startNginx({ url: new URL(url), port: await behindProxy(url) }))
-  await expectAll(url)
-})
+test.runIf(findProgram('nginx') !== null).each(['/', '/lists/'])(
+  'behind nginx with the page at %s, the page loads, tabs join, and a spoofed X-Forwarded-For is ignored',
+  async (path) => {
+    const url = `http://localhost:${await freePort()}${path}`
+    ended.push(await startNginx({ url: new URL(url), port: await behindProxy(url) }))
+    await expectAll(url)
+  },
+)
 
 /** Requests the path verbatim, which `fetch` would normalize. */
 function statusOf(port: number | string, path: string): Promise<number | undefined> {

@@ -4,7 +4,7 @@ import { RedisBridge } from '../../server/signaling/redis-bridge.ts'
 import { join, leave, type Rooms } from '../../server/signaling/rooms.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
-import { connect, ended, joined, mint, ROOM, said, start, using } from './fixture.ts'
+import { connect, ended, joined, randomToken, ROOM, said, start, using } from './fixture.ts'
 
 describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
   let redis: Awaited<ReturnType<typeof startRedis>>
@@ -34,14 +34,14 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
     const b = using(await joined(two.port, 'b'))
     await a.until(said('joined'))
     expect(
-      (b.answer as { tabs: string[] }).tabs.length + b.heard.filter((event) => String(event) === 'joined,[object Object]').length,
+      (b.answer as { tabs: string[] }).tabs.length + b.received.filter((event) => String(event) === 'joined,[object Object]').length,
     ).toBe(1)
   })
 
   test('N14: when a server stops, a tab that reconnects to another server stays in its room, and one that does not is reported as left', async () => {
     const [one, two] = [await server(), await server()]
     const a = using(await joined(one.port, 'a'))
-    const token = mint()
+    const token = randomToken()
     const b = using(await joined(two.port, 'b', ROOM, token))
     using(await joined(two.port, 'closed'))
     await a.until(([event, about]) => event === 'joined' && (about as { tab: string }).tab === 'closed')
@@ -50,7 +50,7 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
     using(await joined(one.port, 'b', ROOM, token))
     expect(await a.until(said('left'))).toEqual(['left', { tab: 'closed' }])
     expect(using(await joined(one.port, 'c')).answer).toMatchObject({ ok: true, tabs: ['a', 'b'] })
-    const heard = (event: string) => a.heard.filter((one) => said(event)(one as readonly unknown[])).length
+    const heard = (event: string) => a.received.filter((one) => said(event)(one as readonly unknown[])).length
     expect([heard('joined'), heard('left')]).toEqual([3, 1])
   })
 
@@ -59,7 +59,7 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
     ended.push(() => bridge.end())
     const rooms: Rooms = new Map()
     const seat = (request: JoinRequest) => {
-      const socket = mint()
+      const socket = randomToken()
       join(rooms, { ...request, socket }, { rooms: 9, roomTabs: 9 })
       return { joined: { tabs: [], ice: [] }, signal() {}, leave: () => void leave(rooms, { ...request, socket }) }
     }

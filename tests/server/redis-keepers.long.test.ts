@@ -21,7 +21,7 @@ describe.runIf(hasRedis)('Keepers on servers that share a Redis', () => {
     ended.push(() => rmSync(folder, { recursive: true }))
     const [one, two] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'two') })]
     const browser = new NodeBrowser(one.port)
-    const secret = await browser.found('Tent')
+    const secret = await browser.createList('Tent')
     const tab = await browser.open(secret)
     expect(await tab.keep(true)).toBeNull()
     await tab.until(({ client }) => client.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === 2)
@@ -39,7 +39,7 @@ describe.runIf(hasRedis)('Keepers on servers that share a Redis', () => {
     ended.push(() => rmSync(folder, { recursive: true }))
     const [one, lost] = [await server({ keep: join(folder, 'one') }), await server({ keep: join(folder, 'lost') })]
     const browser = new NodeBrowser(one.port)
-    const tab = await browser.open(await browser.found('Tent'))
+    const tab = await browser.open(await browser.createList('Tent'))
     const keepers = (count: number) =>
       tab.until(({ client }) => client.status.peers.filter(({ tab: id }) => id.startsWith('00000000')).length === count)
     const keptCount = async ({ port }: { readonly port: number }): Promise<string | undefined> =>

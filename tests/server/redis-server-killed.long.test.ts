@@ -4,7 +4,7 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { test } from 'vitest'
 import { balance } from '../support/balancer.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
-import { emptyPage, startApart } from '../support/site.ts'
+import { emptyPage, spawnServer } from '../support/site.ts'
 import { ended } from './fixture.ts'
 import { within, WrittenRoom } from './written-room.ts'
 
@@ -28,7 +28,7 @@ async function startServers() {
   const redis = await startRedis()
   ended.push(() => redis.stop())
   const page = emptyPage()
-  const launch = (port: number) => startApart(page, port, '127.0.0.1', [], { REDIS_URL: redis.url })
+  const launch = (port: number) => spawnServer(page, port, '127.0.0.1', [], { REDIS_URL: redis.url })
   const servers = await Promise.all([launch(0), launch(0), launch(0)])
   ended.push(() => servers.forEach(({ child }) => child.kill('SIGKILL')))
   const { port, close } = await balance(servers.map((server) => server.port))
@@ -46,50 +46,54 @@ async function startServers() {
   return { port, kill, killed }
 }
 
-test.runIf(hasRedis)('every agreed edit is in every tab exactly once when servers that share a Redis are killed in turn', { timeout: MINUTES * 60_000 + 600_000 }, async () => {
-  const { port, kill, killed } = await startServers()
-  const rooms: WrittenRoom[] = []
-  ended.push(() => rooms.forEach((room) => room.close()))
-  let doing = 'opening'
-  if (IS_STRESS_RUN) ended.push(reportPeriodically(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
+test.runIf(hasRedis)(
+  'every agreed edit is in every tab exactly once when servers that share a Redis are killed in turn',
+  { timeout: MINUTES * 60_000 + 600_000 },
+  async () => {
+    const { port, kill, killed } = await startServers()
+    const rooms: WrittenRoom[] = []
+    ended.push(() => rooms.forEach((room) => room.close()))
+    let doing = 'opening'
+    if (IS_STRESS_RUN) ended.push(reportPeriodically(() => ({ doing, killed: killed.count, ...countsOf(rooms), ...slowestOf(rooms) })))
 
-  while (rooms.length < ROOMS) {
-    const next = Array.from({ length: Math.min(OPENED_AT_ONCE, ROOMS - rooms.length) }, (_, k) => rooms.length + k)
-    rooms.push(...(await Promise.all(next.map((nth) => WrittenRoom.open(`room ${nth}`, port, nth % RELAYED > 0)))))
-  }
-  doing = 'writing'
-  const end = Date.now() + MINUTES * 60_000
-  const edits: Promise<void>[] = []
-  const write = async (): Promise<void> => {
-    // Spread the edits over the rooms, as real traffic would be.
-    for (let n = 0; Date.now() < end; n++) {
-      edits.push(rooms[n % ROOMS]!.write())
-      await pause(EDIT_EVERY_MS / ROOMS)
+    while (rooms.length < ROOMS) {
+      const next = Array.from({ length: Math.min(OPENED_AT_ONCE, ROOMS - rooms.length) }, (_, k) => rooms.length + k)
+      rooms.push(...(await Promise.all(next.map((nth) => WrittenRoom.open(`room ${nth}`, port, nth % RELAYED > 0)))))
     }
-  }
-  const killAll = async (): Promise<void> => {
-    for (;;) {
-      await pause(KILL_EVERY_MS)
-      if (Date.now() >= end) return
-      await kill()
+    doing = 'writing'
+    const end = Date.now() + MINUTES * 60_000
+    const edits: Promise<void>[] = []
+    const write = async (): Promise<void> => {
+      // Spread the edits over the rooms, as real traffic would be.
+      for (let n = 0; Date.now() < end; n++) {
+        edits.push(rooms[n % ROOMS]!.write())
+        await pause(EDIT_EVERY_MS / ROOMS)
+      }
     }
-  }
-  await Promise.all([write(), killAll()])
-  doing = 'waiting for the last edits'
-  await within(Promise.all(edits), () => `edits are pending in ${rooms.find(({ pending }) => pending > 0)?.state}`)
-  doing = 'comparing'
-  for (const room of rooms) await room.check()
-  if (!IS_STRESS_RUN) return
-  const waits = rooms.flatMap((room) => room.waits).toSorted((a, b) => a - b)
-  console.log({
-    minutes: MINUTES,
-    killed: killed.count,
-    edits: waits.length,
-    ...countsOf(rooms),
-    median: waits[waits.length >> 1],
-    most: waits.at(-1),
-  })
-})
+    const killAll = async (): Promise<void> => {
+      for (;;) {
+        await pause(KILL_EVERY_MS)
+        if (Date.now() >= end) return
+        await kill()
+      }
+    }
+    await Promise.all([write(), killAll()])
+    doing = 'waiting for the last edits'
+    await within(Promise.all(edits), () => `edits are pending in ${rooms.find(({ pending }) => pending > 0)?.state}`)
+    doing = 'comparing'
+    for (const room of rooms) await room.check()
+    if (!IS_STRESS_RUN) return
+    const waits = rooms.flatMap((room) => room.waits).toSorted((a, b) => a - b)
+    console.log({
+      minutes: MINUTES,
+      killed: killed.count,
+      edits: waits.length,
+      ...countsOf(rooms),
+      median: waits[waits.length >> 1],
+      most: waits.at(-1),
+    })
+  },
+)
 
 function countsOf(rooms: readonly WrittenRoom[]): object {
   return { rooms: rooms.length, agreed: sum(rooms.map(({ agreed }) => agreed)), pending: sum(rooms.map(({ pending }) => pending)) }
@@ -111,7 +115,12 @@ function reportPeriodically(progress: () => object): () => void {
     before = process.cpuUsage()
     const mb = Math.round(process.memoryUsage().heapUsed / 1024 / 1024)
     console.log(
-      JSON.stringify({ ...progress(), cores: (user + system) / 1_000 / REPORT_INTERVAL_MS, lagMs: Math.round(lag.percentile(99) / 1e6), mb }),
+      JSON.stringify({
+        ...progress(),
+        cores: (user + system) / 1_000 / REPORT_INTERVAL_MS,
+        lagMs: Math.round(lag.percentile(99) / 1e6),
+        mb,
+      }),
     )
     lag.reset()
   }, REPORT_INTERVAL_MS)

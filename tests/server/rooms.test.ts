@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { join, leave, route, tabCount, type Rooms, type Seat } from '../../server/signaling/rooms.ts'
+import { join, leave, route, tabCount, type Rooms, type RoomSlot } from '../../server/signaling/rooms.ts'
 
 const LIMITS = { rooms: 2, roomTabs: 3 }
-const slot = (room: string, tab: string, socket = `socket of ${tab}`, token = `token of ${tab}`): Seat => ({ room, tab, token, socket })
+const slot = (room: string, tab: string, socket = `socket of ${tab}`, token = `token of ${tab}`): RoomSlot => ({ room, tab, token, socket })
 
-function fill(...slots: readonly Seat[]): Rooms {
+function fill(...slots: readonly RoomSlot[]): Rooms {
   const rooms: Rooms = new Map()
   for (const one of slots) expect(join(rooms, one, LIMITS).type).toBe('joined')
   return rooms

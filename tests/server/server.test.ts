@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { SERVER_LIMITS } from '../../server/signaling/limits.ts'
 import { startServer } from '../../server/server.ts'
 import { LIMITS } from '../../shared/limits.ts'
-import { connect, ended, joined, mint, ROOM, said, start, using } from './fixture.ts'
+import { connect, ended, joined, randomToken, ROOM, said, start, using } from './fixture.ts'
 
 // Real sockets on a busy computer need a long timeout.
 vi.setConfig({ testTimeout: 60_000 })
@@ -36,22 +36,22 @@ describe('Signaling server', () => {
   test('a client can join over HTTP polling where WebSockets are blocked', async () => {
     const { port } = await start()
     const a = using(await connect(port, ['polling']))
-    expect(await a.ask('join', { room: ROOM, tab: 'a', token: mint() })).toMatchObject({ ok: true })
+    expect(await a.ask('join', { room: ROOM, tab: 'a', token: randomToken() })).toMatchObject({ ok: true })
   })
 
   test('a new socket of the same tab replaces the stale one, and other tabs see no join or leave', async () => {
     const { port, counts } = await start()
     const other = using(await joined(port, 'other'))
-    const token = mint()
+    const token = randomToken()
     const stale = using(await joined(port, 'a', ROOM, token))
     const newer = using(await joined(port, 'a', ROOM, token))
     expect(newer.answer).toMatchObject({ ok: true, tabs: ['other'] })
     expect(await stale.until(said('disconnect'))).toEqual(['disconnect', 'io server disconnect'])
-    expect(stale.heard).toContainEqual(['replaced'])
+    expect(stale.received).toContainEqual(['replaced'])
 
     await other.ask('signal', { to: 'a', bytes: new Uint8Array([7]) })
     await newer.until(said('signal'))
-    expect(other.heard).toEqual([['joined', { tab: 'a' }]])
+    expect(other.received).toEqual([['joined', { tab: 'a' }]])
     expect(counts()['replaced']).toBe(1)
   })
 
@@ -71,7 +71,7 @@ describe('Refusals', () => {
     const stranger = using(await joined(port, 'd', 's'.repeat(22)))
     expect(stranger.answer).toEqual({ ok: false, refusal: 'too-many-rooms' })
     expect(await stranger.ask('signal', { to: 'a', bytes: new Uint8Array(1) })).toEqual({ ok: false, refusal: 'not-joined' })
-    expect(await a.ask('join', { room: ROOM, tab: 'z', token: mint() })).toEqual({ ok: false, refusal: 'already-joined' })
+    expect(await a.ask('join', { room: ROOM, tab: 'z', token: randomToken() })).toEqual({ ok: false, refusal: 'already-joined' })
     expect(await a.ask('signal', { to: 'nobody', bytes: new Uint8Array(1) })).toEqual({ ok: false, refusal: 'not-here' })
   })
 
@@ -142,11 +142,11 @@ describe('Malformed input', () => {
   const shapes: readonly unknown[] = [
     ...oddities,
     { room: ROOM, tab: 'a' },
-    { room: ROOM, tab: 'A', token: mint() },
-    { room: `${ROOM}x`, tab: 'a', token: mint() },
-    { room: [ROOM], tab: 'a', token: mint() },
-    { room: ROOM, tab: { toString: 'a' }, token: mint() },
-    { room: ROOM, tab: '../a', token: mint() },
+    { room: ROOM, tab: 'A', token: randomToken() },
+    { room: `${ROOM}x`, tab: 'a', token: randomToken() },
+    { room: [ROOM], tab: 'a', token: randomToken() },
+    { room: ROOM, tab: { toString: 'a' }, token: randomToken() },
+    { room: ROOM, tab: '../a', token: randomToken() },
     JSON.parse(`{"__proto__": {"room": "${ROOM}", "tab": "a", "token": "${ROOM}"}}`),
     { to: 'a' },
     { to: 'a', bytes: 'text' },

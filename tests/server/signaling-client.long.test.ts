@@ -2,10 +2,10 @@
 import { createServer, request, type IncomingMessage } from 'node:http'
 import { connect, type AddressInfo } from 'node:net'
 import { describe, expect, test, vi } from 'vitest'
-import { introduce } from '../../shared/adapters/signaling-client.ts'
+import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import type { Joined } from '../../shared/signaling.ts'
-import { ended, joined, mint, ROOM, start } from './fixture.ts'
+import { ended, joined, randomToken, ROOM, start } from './fixture.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
@@ -62,8 +62,8 @@ describe.each([
     ended.push(() => other.socket.disconnect())
     let up: (tabs: readonly string[]) => void
     const isUp = new Promise<readonly string[]>((resolve) => (up = resolve))
-    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'hung', token: mint() }, clock }
-    const client = introduce(options, {
+    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'hung', token: randomToken() }, clock }
+    const client = connectSignaling(options, {
       up: ({ tabs }) => up(tabs),
       down: () => {},
       full: () => {},
@@ -103,11 +103,11 @@ test('the signaling client retries WebSockets after one hung, when polling fails
   await new Promise<void>((resolve) => {
     const options = {
       url: `http://localhost:${(http.address() as AddressInfo).port}`,
-      request: { room: ROOM, tab: 'a', token: mint() },
+      request: { room: ROOM, tab: 'a', token: randomToken() },
       clock,
     }
     const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
-    const client = introduce(options, { up: () => resolve(), ...ignored })
+    const client = connectSignaling(options, { up: () => resolve(), ...ignored })
     ended.push(() => client.close())
   })
   expect(upgrades).toBeGreaterThan(1)
@@ -116,9 +116,9 @@ test('the signaling client retries WebSockets after one hung, when polling fails
 test("the signaling client adds the server's own STUN port to the ICE servers, under the host name that it connected to", async () => {
   const { port } = await start({}, { stun: 0, ice: [{ urls: ['stun:stun.example.net'] }] })
   const ice = await new Promise<Joined['ice']>((resolve) => {
-    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'asks', token: mint() }, clock }
+    const options = { url: `http://localhost:${port}`, request: { room: ROOM, tab: 'asks', token: randomToken() }, clock }
     const ignored = { down: () => {}, full: () => {}, joined: () => {}, left: () => {}, signal: () => {}, count: () => {} }
-    const client = introduce(options, { up: (joined) => resolve(joined.ice), ...ignored })
+    const client = connectSignaling(options, { up: (joined) => resolve(joined.ice), ...ignored })
     ended.push(() => client.close())
   })
   expect(ice.map(({ urls }) => urls)).toEqual([['stun:stun.example.net'], [expect.stringMatching(/^stun:localhost:\d+$/)]])

@@ -37,7 +37,7 @@ export class WrittenRoom {
   /** Resolves once all three tabs are members. Without `isDirect`, all traffic is relayed by the servers, as on some networks. */
   static async open(name: string, port: number, isDirect: boolean): Promise<WrittenRoom> {
     const browsers = Array.from({ length: 3 }, () => new NodeBrowser(port, isDirect ? { openChannel: openDirect } : {}))
-    const secret = await browsers[0]!.found()
+    const secret = await browsers[0]!.createList()
     const room = new WrittenRoom(name, await Promise.all(browsers.map((browser) => browser.open(secret))))
     const areMembers = room.#tabs.map((tab) => tab.until(({ client }) => client.status.members.length === 3))
     await within(Promise.all(areMembers), () => `not all are members in ${room.state}`)

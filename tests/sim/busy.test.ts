@@ -1,8 +1,8 @@
 /** Simulates many tabs on one processor, where any step of a node may be delayed. */
 import { expect, test } from 'vitest'
 import { SETTINGS } from '../../shared/host/settings.ts'
-import { BareCluster } from './core/cluster.ts'
-import { drawBareProfile } from './core/parameters.ts'
+import { CoreSimCluster } from './core/cluster.ts'
+import { drawCoreProfile } from './core/parameters.ts'
 import { Prng } from '../../shared/sim/prng.ts'
 import { Simulation } from '../../shared/sim/simulation.ts'
 
@@ -11,8 +11,8 @@ const MINUTES = 5
 test.each([150, 600, 1_200])('E32: leadership stays stable for minutes when one step in ten is delayed by up to %i ms', async (longest) => {
   const simulation = new Simulation({ seed: 1, budget: 1e6, trace: null })
   const prng = new Prng(1, 'busy')
-  const cluster = new BareCluster(simulation, {
-    ...drawBareProfile(new Prng(1, 'bare profile')),
+  const cluster = new CoreSimCluster(simulation, {
+    ...drawCoreProfile(new Prng(1, 'bare profile')),
     settings: SETTINGS,
     servers: 4,
     voters: 4,
@@ -24,9 +24,9 @@ test.each([150, 600, 1_200])('E32: leadership stays stable for minutes when one 
     },
   })
   await simulation.run(10_000)
-  const elections = cluster.invariants.reigns
+  const elections = cluster.invariants.electionCount
   await simulation.run(simulation.now + MINUTES * 60_000)
   expect(simulation.violation).toBe(null)
   expect(cluster.leaders).not.toEqual([])
-  expect(cluster.invariants.reigns - elections).toBeLessThanOrEqual(MINUTES)
+  expect(cluster.invariants.electionCount - elections).toBeLessThanOrEqual(MINUTES)
 })

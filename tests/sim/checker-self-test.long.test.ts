@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { readKills } from '../mutants/kills.ts'
 import type { Kill } from '../mutants/kills.ts'
-import { mutantNamed, plant } from '../mutants/inject.ts'
+import { mutantNamed, inject } from '../mutants/inject.ts'
 
 /** Runs change with the code, so killing a mutant may take a few more seeds than recorded. */
 const SEEDS = 20
@@ -29,7 +29,7 @@ describe(`full-stack simulator self-test, with up to ${SEEDS} seeds`, () => {
   const names = sample([...readKills().values()])
 
   test.each(names)('the full-stack simulation kills the mutant "%s"', async (name) => {
-    const { runSeed } = await plant(mutantNamed(name))
+    const { runSeed } = await inject(mutantNamed(name))
     let found: string | null = null
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
       const { violation } = await runSeed({ seed })

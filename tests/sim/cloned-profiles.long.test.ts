@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Fault } from './harness/fault-schedule.ts'
 import { runSeed, scheduleOf } from './harness/run.ts'
-import type { WholeVerdict } from './harness/run.ts'
+import type { FullStackResult } from './harness/run.ts'
 
 /** With these arrivals there are three browsers with one tab each. The tests' faults hit the first. */
 const ARRIVALS: readonly Fault[] = [10, 20].map((at) => ({ at, kind: 'new-machine', who: 0, other: 0, lasts: 0 }))
@@ -11,7 +11,7 @@ const PROFILE = { quiet: 5_000, chaos: 3_000, machinesMax: 3, pagesMax: 1, isAtL
 async function runWithFaults(
   seed: number,
   ...faults: readonly Fault[]
-): Promise<{ readonly verdict: WholeVerdict; readonly lines: readonly string[] }> {
+): Promise<{ readonly verdict: FullStackResult; readonly lines: readonly string[] }> {
   const { network, disk, settings } = scheduleOf(seed).profile
   const calm = { loss: 0, duplicate: 0, reorder: 0, spike: 0, farewellLoss: 0, farewellCut: 0, delayMax: 2, handshake: [20, 60] as const }
   const lines: string[] = []

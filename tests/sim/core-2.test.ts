@@ -1,3 +1,3 @@
-import { bareSwarm } from './full-stack.ts'
+import { coreSwarm } from './full-stack.ts'
 
-bareSwarm({ part: 2, of: 2 })
+coreSwarm({ part: 2, of: 2 })

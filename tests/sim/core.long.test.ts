@@ -1,12 +1,12 @@
 /** Self-tests of the core-only simulation: runs are deterministic, cover the intended events, and kill mutants. */
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { runBareSeed } from './core/run.ts'
+import { runCoreSeed } from './core/run.ts'
 import { mutantNamed, injectIntoCore } from '../mutants/inject.ts'
 
 async function traceOf(seed: number): Promise<{ readonly lines: readonly string[]; readonly hash: string }> {
   const lines: string[] = []
-  await runBareSeed({ seed, trace: (line) => lines.push(line) })
+  await runCoreSeed({ seed, trace: (line) => lines.push(line) })
   return { lines, hash: createHash('sha256').update(lines.join('\n')).digest('hex') }
 }
 
@@ -18,8 +18,8 @@ describe('determinism of the core-only simulation', () => {
   })
 
   test('a core-only run has the same result with and without tracing', async () => {
-    const result = await runBareSeed({ seed: 7 })
-    expect(await runBareSeed({ seed: 7, trace: () => {} })).toEqual(result)
+    const result = await runCoreSeed({ seed: 7 })
+    expect(await runCoreSeed({ seed: 7, trace: () => {} })).toEqual(result)
     expect(result).toMatchObject({ seed: 7, violation: null })
     expect(result.steps).toBeGreaterThan(5_000)
   })
@@ -43,7 +43,7 @@ test('20 core-only seeds cover many elections, reads, snapshots, lost and late w
     const trace = (line: string): void => {
       for (const what of EXPECTED_EVENTS) if (line.includes(what)) seen.add(what)
     }
-    const result = await runBareSeed({ seed, trace })
+    const result = await runCoreSeed({ seed, trace })
     reigns += result.reigns
     answered += result.answered
   }
@@ -69,7 +69,7 @@ describe(`core-only simulator self-test, with up to ${SEEDS} seeds`, () => {
   test.each(Object.entries(KILLED_BY))('the core-only simulation kills the mutant "%s"', async (name, invariant) => {
     const mutated = await injectIntoCore(mutantNamed(name))
     let found: string | null = null
-    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await mutated.runBareSeed({ seed })).violation?.invariant ?? null
+    for (let seed = 1; seed <= SEEDS && found === null; seed++) found = (await mutated.runCoreSeed({ seed })).violation?.invariant ?? null
     expect(found).toMatch(invariant)
   })
 })

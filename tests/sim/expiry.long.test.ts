@@ -32,12 +32,15 @@ async function runSeeds(sessions: SessionLimits): Promise<readonly [number, numb
 test.each([
   ['few', FEW],
   ['brief', BRIEF],
-])('C14 C15 C16 C17: with %s sessions, pages start new sessions, some commands get an unknown result, and all invariants hold', async (_, sessions) => {
-  const [unknown, asked, begun] = await runSeeds(sessions)
-  expect(unknown).toBeGreaterThan(0)
-  expect(begun).toBeGreaterThan(SEEDS)
-  expect(asked).toBeGreaterThan(begun)
-})
+])(
+  'C14 C15 C16 C17: with %s sessions, pages start new sessions, some commands get an unknown result, and all invariants hold',
+  async (_, sessions) => {
+    const [unknown, asked, begun] = await runSeeds(sessions)
+    expect(unknown).toBeGreaterThan(0)
+    expect(begun).toBeGreaterThan(SEEDS)
+    expect(asked).toBeGreaterThan(begun)
+  },
+)
 
 test('C14: no command gets an unknown result with the production session limits', async () => {
   expect((await runSeeds(SESSIONS))[0]).toBe(0)

@@ -1,3 +1,3 @@
-import { swarm } from './full-stack.ts'
+import { fullStackSwarm } from './full-stack.ts'
 
-swarm({ part: 1, of: 2 })
+fullStackSwarm({ part: 1, of: 2 })

@@ -1,7 +1,7 @@
 /** Defines the swarm tests: many short simulation runs, each with its own random faults. */
 import { expect, test } from 'vitest'
 import type { RunResult } from './harness/run-result.ts'
-import { plant, injectIntoCore } from '../mutants/inject.ts'
+import { inject, injectIntoCore } from '../mutants/inject.ts'
 
 /**
  * The number of core-only runs. The other kinds cost more, so `COUNTS` has fewer of them. `WORLDS=n` scales all kinds, and `npm test --
@@ -31,15 +31,15 @@ interface Shard {
 const EVENTS_MIN = { bare: 5_000, whole: 1_800 }
 
 /** Tests the full-stack simulation: tabs, encoding, disks and the list. */
-export function swarm(part: Shard): void {
-  const simulator = plant(null)
+export function fullStackSwarm(part: Shard): void {
+  const simulator = inject(null)
   testSeeds('whole', part, 'npm run sim --', async (seed) => (await simulator).runSeed({ seed }))
 }
 
 /** Tests the core-only simulation, with many more seeds. */
-export function bareSwarm(part: Shard): void {
+export function coreSwarm(part: Shard): void {
   const simulator = injectIntoCore(null)
-  testSeeds('bare', part, 'npm run sim -- --bare', async (seed) => (await simulator).runBareSeed({ seed }))
+  testSeeds('bare', part, 'npm run sim -- --bare', async (seed) => (await simulator).runCoreSeed({ seed }))
 }
 
 /**

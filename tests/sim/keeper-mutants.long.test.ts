@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
-import { searchKept } from './keeper.ts'
+import { searchKeeperSeeds } from './keeper.ts'
 
 /** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
 const SEEDS = 150
@@ -23,7 +23,7 @@ describe('keeper simulation self-test', () => {
       besideKeeper('others.filter((voter) => !staying.includes(voter))', 'others.toReversed()'),
     ],
   ])('the keeper simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
-    const { broken } = await searchKept(patches, first, SEEDS, true)
+    const { broken } = await searchKeeperSeeds(patches, first, SEEDS, true)
     expect(broken).toHaveLength(1)
   })
 })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { searchKept } from './keeper.ts'
+import { searchKeeperSeeds } from './keeper.ts'
 import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.kept
 
 test('A17: with a keeper, edits never stall and no agreed edit is lost while phones sleep, vanish and return', async () => {
-  const { broken, looked, paired } = await searchKept([], 1, SEEDS)
+  const { broken, looked, paired } = await searchKeeperSeeds([], 1, SEEDS)
   expect(broken).toEqual([])
   expect(looked).toBeGreaterThan(2 * SEEDS)
   expect(paired).toBeGreaterThan(5 * SEEDS)

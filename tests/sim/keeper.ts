@@ -10,8 +10,13 @@ interface SearchResult {
 }
 
 /** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
-export async function searchKept(patches: readonly Patch[], first: number, count: number, stopsAtFirst = false): Promise<SearchResult> {
-  const { runKeptSeed } = await buildWithMutant<typeof Kept>('tests/sim/keeper/run.ts', patches)
+export async function searchKeeperSeeds(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+  stopsAtFirst = false,
+): Promise<SearchResult> {
+  const { runKeeperSeed: runKeptSeed } = await buildWithMutant<typeof Kept>('tests/sim/keeper/run.ts', patches)
   const broken: string[] = []
   let [looked, paired] = [0, 0]
   for (let seed = first; seed < first + count; seed++) {

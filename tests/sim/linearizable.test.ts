@@ -111,39 +111,39 @@ describe('linearizability of list histories', () => {
 
   function added(): History {
     const history = new History()
-    history.asked('s.1', { type: 'add', after: null, text: 'Tent' })
-    history.told('s.1', ok('s.1', 1))
+    history.recordCall('s.1', { type: 'add', after: null, text: 'Tent' })
+    history.recordResult('s.1', ok('s.1', 1))
     return history
   }
 
   test('accepts two concurrent edits that get consecutive revisions', () => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.asked('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
-    history.told('b.1', ok('s.1', 2))
-    history.told('a.1', ok('s.1', 3, true))
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordCall('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
+    history.recordResult('b.1', ok('s.1', 2))
+    history.recordResult('a.1', ok('s.1', 3, true))
     expect(history.check()).toBeNull()
   })
 
   test('rejects two concurrent edits that get the same revision', () => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.asked('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
-    history.told('b.1', ok('s.1', 2))
-    history.told('a.1', ok('s.1', 2))
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordCall('b.1', { type: 'edit', id: 's.1', revision: 1, text: 'Small tent' })
+    history.recordResult('b.1', ok('s.1', 2))
+    history.recordResult('a.1', ok('s.1', 2))
     expect(history.check()).toContain('none of these can come next')
   })
 
   test('accepts an unanswered edit before a delete, but rejects a command that succeeds after the delete was answered', () => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.asked('b.1', { type: 'delete', id: 's.1' })
-    history.told('b.1', ok('s.1', 2))
-    history.asked('c.1', { type: 'check', id: 's.1', done: true })
-    history.told('c.1', deleted)
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordCall('b.1', { type: 'delete', id: 's.1' })
+    history.recordResult('b.1', ok('s.1', 2))
+    history.recordCall('c.1', { type: 'check', id: 's.1', done: true })
+    history.recordResult('c.1', deleted)
     expect(history.check()).toBeNull()
-    history.asked('c.2', { type: 'check', id: 's.1', done: true })
-    history.told('c.2', ok('s.1', 2))
+    history.recordCall('c.2', { type: 'check', id: 's.1', done: true })
+    history.recordResult('c.2', ok('s.1', 2))
     expect(history.check()).not.toBeNull()
   })
 
@@ -154,48 +154,48 @@ describe('linearizability of list histories', () => {
       [{ ok: false, reason: 'changed' }, true],
     ] as const) {
       const history = added()
-      history.asked('a.1', take)
-      history.asked('b.1', take)
-      history.told('b.1', ok('s.1', 1))
-      history.told('a.1', second)
+      history.recordCall('a.1', take)
+      history.recordCall('b.1', take)
+      history.recordResult('b.1', ok('s.1', 1))
+      history.recordResult('a.1', second)
       expect(history.check() === null).toBe(isPossible)
       if (!isPossible) continue
-      history.saw('s.1', { ...TENT, holder: 'b.1' }, later(history))
-      history.asked('b.2', { ...take, taken: false, from: 'b.1' })
-      history.told('b.2', ok('s.1', 1))
-      history.saw('s.1', TENT, later(history))
+      history.recordRead('s.1', { ...TENT, holder: 'b.1' }, later(history))
+      history.recordCall('b.2', { ...take, taken: false, from: 'b.1' })
+      history.recordResult('b.2', ok('s.1', 1))
+      history.recordRead('s.1', TENT, later(history))
       expect(history.check()).toBeNull()
     }
   })
 
   test('rejects a history in which an edit was applied twice', () => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.told('a.1', ok('s.1', 2))
-    history.asked('b.1', { type: 'edit', id: 's.1', revision: 2, text: 'Small tent' })
-    history.told('b.1', ok('s.1', 4, false))
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordResult('a.1', ok('s.1', 2))
+    history.recordCall('b.1', { type: 'edit', id: 's.1', revision: 2, text: 'Small tent' })
+    history.recordResult('b.1', ok('s.1', 4, false))
     expect(history.check()).not.toBeNull()
   })
 
   test('rejects a history in which an acknowledged edit was lost', () => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.told('a.1', ok('s.1', 2))
-    history.asked('b.1', { type: 'check', id: 's.1', done: true })
-    history.told('b.1', ok('s.1', 1))
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordResult('a.1', ok('s.1', 2))
+    history.recordCall('b.1', { type: 'check', id: 's.1', done: true })
+    history.recordResult('b.1', ok('s.1', 1))
     expect(history.check()).not.toBeNull()
   })
 
   test.each([
-    ['the state before an acknowledged edit', (history: History) => history.saw('s.1', TENT, later(history))],
-    ['an existing item as missing', (history: History) => history.saw('s.1', null, later(history))],
-    ['a list name that was never set', (history: History) => history.saw(NAME, 'Camping', later(history))],
+    ['the state before an acknowledged edit', (history: History) => history.recordRead('s.1', TENT, later(history))],
+    ['an existing item as missing', (history: History) => history.recordRead('s.1', null, later(history))],
+    ['a list name that was never set', (history: History) => history.recordRead(NAME, 'Camping', later(history))],
   ])('Q1: rejects a read that sees %s', (_, saw) => {
     const history = added()
-    history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-    history.told('a.1', ok('s.1', 2))
-    history.saw('s.1', { ...TENT, text: 'Big tent', revision: 2 }, later(history))
-    history.saw(NAME, FIRST_NAME, later(history))
+    history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+    history.recordResult('a.1', ok('s.1', 2))
+    history.recordRead('s.1', { ...TENT, text: 'Big tent', revision: 2 }, later(history))
+    history.recordRead(NAME, FIRST_NAME, later(history))
     expect(history.check()).toBeNull()
     saw(history)
     expect(history.check()).toMatch(/look/)
@@ -205,9 +205,9 @@ describe('linearizability of list histories', () => {
     for (const seen of [TENT, { ...TENT, text: 'Big tent', revision: 2 }]) {
       const history = added()
       const concurrent = later(history)
-      history.asked('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
-      history.told('a.1', ok('s.1', 2))
-      history.saw('s.1', seen, concurrent)
+      history.recordCall('a.1', { type: 'edit', id: 's.1', revision: 1, text: 'Big tent' })
+      history.recordResult('a.1', ok('s.1', 2))
+      history.recordRead('s.1', seen, concurrent)
       expect(history.check()).toBeNull()
     }
   })

@@ -1,6 +1,6 @@
 /** Soak test over a night of virtual time: a tab's stored data and scheduled timers must not grow. */
 import { expect, test } from 'vitest'
-import type { Planned } from '../../shared/sim/event-queue.ts'
+import type { ScheduledEvent } from '../../shared/sim/event-queue.ts'
 import { Cluster } from '../../shared/sim/cluster.ts'
 import type { SimPage } from '../../shared/sim/page.ts'
 import { scheduleOf } from './harness/run.ts'
@@ -17,9 +17,9 @@ const TIMES = (HOURS * 60 * MINUTE) / EDITING_EVERY
 
 /** A simulation that counts its pending timers, frames and writes. */
 class CountingSimulation extends Simulation {
-  readonly #planned = new Set<Planned>()
+  readonly #planned = new Set<ScheduledEvent>()
 
-  override at(time: number, run: () => void): Planned {
+  override at(time: number, run: () => void): ScheduledEvent {
     const planned = super.at(time, () => {
       this.#planned.delete(planned)
       run()

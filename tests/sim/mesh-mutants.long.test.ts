@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
-import { search } from './mesh.ts'
+import { searchMeshSeeds } from './mesh.ts'
 
 /** Maximum number of seeds. The search stops at the first that kills the mutant. */
 const SEEDS = 20
@@ -11,7 +11,7 @@ test('the mesh simulation fails its liveness check when relaying is disabled', a
     'if (tab.length > 0) return null',
     'to',
   )
-  const { broken } = await search([noRelay], SEEDS, true)
+  const { broken } = await searchMeshSeeds([noRelay], SEEDS, true)
   expect(broken).toHaveLength(1)
   expect(broken[0]).toContain('progress once all is well')
 })

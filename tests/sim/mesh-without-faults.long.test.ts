@@ -50,7 +50,7 @@ async function calmSimulation({ browsers, chaos, faults = [], delay = 20, isCut 
     },
     surround(simulation, profile, sent) {
       const mesh = new MeshNetwork(simulation, profile, sent, isCut(simulation))
-      simulation.at(CUT_AT + 1, () => mesh.look())
+      simulation.at(CUT_AT + 1, () => mesh.updateLinks())
       return mesh
     },
   })

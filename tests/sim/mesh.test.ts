@@ -1,10 +1,10 @@
 /** Runs the real mesh code in simulations in which two browsers never connect directly, so that frames are relayed. */
 import { expect, test } from 'vitest'
-import { search } from './mesh.ts'
+import { searchMeshSeeds } from './mesh.ts'
 import { COUNTS } from './full-stack.ts'
 
 test('N7, N10, N15: all invariants hold and all tabs agree when two browsers can never connect directly', async () => {
-  const { broken, carried, byServer } = await search([], COUNTS.meshed)
+  const { broken, carried, byServer } = await searchMeshSeeds([], COUNTS.meshed)
   expect(broken).toEqual([])
   expect(carried).toBeGreaterThan(5 * COUNTS.meshed)
   expect(byServer).toBeGreaterThan(5 * COUNTS.meshed)

@@ -10,7 +10,7 @@ interface SearchResult {
 }
 
 /** Runs `count` seeds. With `stopsAtFirst`, stops at the first violation. */
-export async function search(patches: readonly Patch[], count: number, stopsAtFirst = false): Promise<SearchResult> {
+export async function searchMeshSeeds(patches: readonly Patch[], count: number, stopsAtFirst = false): Promise<SearchResult> {
   const { runMeshSeed } = await buildWithMutant<typeof MeshSimulation>('tests/sim/mesh/run.ts', patches)
   const broken: string[] = []
   let [carried, byServer] = [0, 0]

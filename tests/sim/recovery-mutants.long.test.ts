@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
-import { search } from './recovery.ts'
+import { searchQuorumLossSeeds } from './recovery.ts'
 
 /** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
 const SEEDS = 150
@@ -42,7 +42,7 @@ describe('quorum-loss simulation self-test', () => {
       inFile('goingBack')('kind.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
-    const { broken } = await search(patches, first, SEEDS, true)
+    const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true)
     expect(broken).toHaveLength(1)
   })
 })

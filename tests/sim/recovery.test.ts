@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { search } from './recovery.ts'
+import { searchQuorumLossSeeds } from './recovery.ts'
 import { COUNTS } from './full-stack.ts'
 
 const SEEDS = COUNTS.parted
 
 test('G4 to G9: a list that was forced into several clusters merges into one, with every edit that any tab showed as agreed', async () => {
-  const { broken, clusters, survivors, steps, unions, listed, borrowed } = await search([], 1, SEEDS)
+  const { broken, clusters, survivors, steps, unions, listed, borrowed } = await searchQuorumLossSeeds([], 1, SEEDS)
   expect(broken).toEqual([])
   expect(clusters).toBeGreaterThan(2 * SEEDS)
   expect(survivors).toBeGreaterThan(20 * SEEDS)

@@ -19,8 +19,13 @@ interface SearchResult {
 }
 
 /** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
-export async function search(patches: readonly Patch[], first: number, count: number, stopsAtFirst = false): Promise<SearchResult> {
-  const { runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
+export async function searchQuorumLossSeeds(
+  patches: readonly Patch[],
+  first: number,
+  count: number,
+  stopsAtFirst = false,
+): Promise<SearchResult> {
+  const { runQuorumLossSeed: runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
   let [clusters, survivors, steps, unions, listed, borrowed] = [0, 0, 0, 0, 0, 0]
   for (let seed = first; seed < first + count; seed++) {

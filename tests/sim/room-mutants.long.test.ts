@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { inFile } from '../mutants/mutant.ts'
 import type { Patch } from '../mutants/mutant.ts'
-import { searchCounted } from './room.ts'
+import { searchRoomSeeds } from './room.ts'
 
 const SEEDS = 20
 
@@ -19,7 +19,7 @@ describe('room simulation self-test', () => {
       gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
     ],
   ])('the room simulation finds a duplicate counter value with the mutant in which %s', async (_, ...patches) => {
-    const { broken } = await searchCounted(patches, 1, SEEDS, true)
+    const { broken } = await searchRoomSeeds(patches, 1, SEEDS, true)
     expect(broken[0]).toContain('no two answers are the same number')
   })
 })

@@ -5,13 +5,13 @@ import type { Patch } from '../mutants/mutant.ts'
 import { buildWithMutant } from '../mutants/inject.ts'
 
 /** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
-export async function searchCounted(
+export async function searchRoomSeeds(
   patches: readonly Patch[],
   first: number,
   count: number,
   stopsAtFirst = false,
 ): Promise<{ readonly broken: readonly string[]; readonly answered: number }> {
-  const { runCountedSeed } = await buildWithMutant<typeof Counted>('tests/sim/room/run.ts', patches)
+  const { runRoomSeed: runCountedSeed } = await buildWithMutant<typeof Counted>('tests/sim/room/run.ts', patches)
   const broken: string[] = []
   let answered = 0
   for (let seed = first; seed < first + count; seed++) {

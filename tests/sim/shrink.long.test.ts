@@ -1,15 +1,15 @@
 /** Tests the shrinking of failing simulation runs. */
 import { expect, test } from 'vitest'
 import { runSeed, scheduleOf } from './harness/run.ts'
-import type { Schedule, WholeVerdict } from './harness/run.ts'
+import type { Schedule, FullStackResult } from './harness/run.ts'
 import { asTest, shrink } from './harness/shrink.ts'
-import { mutantNamed, plant } from '../mutants/inject.ts'
+import { mutantNamed, inject } from '../mutants/inject.ts'
 
 const EVENTS_MAX = 300_000
 
 test("shrinks a mutant's failing run to fewer faults and milder parameters, and prints it as a test that can be pasted", async () => {
-  const mutated = await plant(mutantNamed('every candidate gets a vote, however short its log (5.4.1)'))
-  const run = (schedule: Schedule): Promise<WholeVerdict> => mutated.runSeed(schedule)
+  const mutated = await inject(mutantNamed('every candidate gets a vote, however short its log (5.4.1)'))
+  const run = (schedule: Schedule): Promise<FullStackResult> => mutated.runSeed(schedule)
   let seed = 1
   while ((await run(scheduleOf(seed))).violation === null) seed++
   const drawn = scheduleOf(seed)

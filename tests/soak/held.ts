@@ -32,7 +32,7 @@ export function beginCounting(): void {
 }
 
 /** Measures the page after a garbage collection. Closed connections count as long as something still references them. */
-export async function heldBy(page: Page) {
+export async function resourcesOf(page: Page) {
   const session = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
   const { usedSize, backingStorageSize } = await session.send('Runtime.getHeapUsage')

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
-import { keepIt } from '../support/keep-it.ts'
-import { serveSiteApart } from '../support/site.ts'
+import { enableKeeper } from '../support/keep-it.ts'
+import { serveSiteProcess } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import { beginCounting, heldBy } from './held.ts'
+import { beginCounting, resourcesOf } from './held.ts'
 
 const LASTS_MS = Number(process.env['MINUTES'] ?? 60) * 60_000
 /** In a one-hour run, the cluster has time to go idle between rounds. A shorter run makes the same edits with shorter pauses. */
@@ -25,30 +25,33 @@ const NOISE = { factor: 1.2, more: 5 }
 type Sample = Readonly<Record<string, number>>
 
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
-const environment = new TestEnvironment(() => serveSiteApart({ KEEP: folder }))
+const environment = new TestEnvironment(() => serveSiteProcess({ KEEP: folder }))
 afterAll(async () => {
   await environment.close()
   rmSync(folder, { recursive: true })
 })
 
-test('resource use of the tabs and the keeper peaks no higher in the last third of a soak run than before', { timeout: LASTS_MS + 30 * 60_000 }, () =>
-  environment.play(async (scenario) => {
-    for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(beginCounting)
-    const tabs = await scenario.cluster(MACHINES, 'Soak')
-    await tabs[0]!.add('Tent')
-    await keepIt(tabs[0]!)
-    const startedAt = performance.now()
-    const samples: Sample[] = []
-    for (let round = 1; round <= ROUNDS; round++) {
-      await playRound(scenario, tabs, MACHINES[round % MACHINES.length]!)
-      await pause(Math.max(0, startedAt + (round / ROUNDS) * LASTS_MS - performance.now()))
-      samples.push({ ...peaks(await Promise.all(tabs.map(({ page }) => heldBy(page)))), keeperKb: sizeKb() })
-      process.stdout.write(`round ${round}: ${JSON.stringify(samples.at(-1))}\n`)
-    }
-    const [before, last] = [peaks(samples.slice(0, -ROUNDS / 3)), peaks(samples.slice(-ROUNDS / 3))]
-    process.stdout.write(`peaks before: ${JSON.stringify(before)}\nin the last third: ${JSON.stringify(last)}\n`)
-    expect(Object.keys(last).filter((what) => last[what]! > NOISE.factor * before[what]! + NOISE.more)).toEqual([])
-  }),
+test(
+  'resource use of the tabs and the keeper peaks no higher in the last third of a soak run than before',
+  { timeout: LASTS_MS + 30 * 60_000 },
+  () =>
+    environment.play(async (scenario) => {
+      for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(beginCounting)
+      const tabs = await scenario.cluster(MACHINES, 'Soak')
+      await tabs[0]!.add('Tent')
+      await enableKeeper(tabs[0]!)
+      const startedAt = performance.now()
+      const samples: Sample[] = []
+      for (let round = 1; round <= ROUNDS; round++) {
+        await playRound(scenario, tabs, MACHINES[round % MACHINES.length]!)
+        await pause(Math.max(0, startedAt + (round / ROUNDS) * LASTS_MS - performance.now()))
+        samples.push({ ...peaks(await Promise.all(tabs.map(({ page }) => resourcesOf(page)))), keeperKb: sizeKb() })
+        process.stdout.write(`round ${round}: ${JSON.stringify(samples.at(-1))}\n`)
+      }
+      const [before, last] = [peaks(samples.slice(0, -ROUNDS / 3)), peaks(samples.slice(-ROUNDS / 3))]
+      process.stdout.write(`peaks before: ${JSON.stringify(before)}\nin the last third: ${JSON.stringify(last)}\n`)
+      expect(Object.keys(last).filter((what) => last[what]! > NOISE.factor * before[what]! + NOISE.more)).toEqual([])
+    }),
 )
 
 async function playRound(scenario: Scenario, tabs: readonly Tab[], machine: string): Promise<void> {

@@ -2,16 +2,16 @@
 import type { Cluster, Id, Server } from './state.ts'
 
 /** The server that acts, in its cluster. */
-export interface Place {
+export interface ActionContext {
   readonly cluster: Cluster
   readonly server: Server
 }
 
 export interface Action<P> {
   readonly name: string
-  readonly guards: Readonly<Record<string, (context: Place, given: P) => boolean>>
+  readonly guards: Readonly<Record<string, (context: ActionContext, given: P) => boolean>>
   /** The changes at the acting server. Other changes in the cluster are made directly. */
-  readonly effect: (context: Place, given: P) => Partial<Server>
+  readonly effect: (context: ActionContext, given: P) => Partial<Server>
 }
 
 /** All actions with their guards, in the order of definition. */

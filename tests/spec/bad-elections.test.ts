@@ -3,7 +3,7 @@
  * fail.
  */
 import { acks, answers, appends, asks, entry } from './history.ts'
-import { campaign, change, edited, elected, founder, grant, guardOf, LOG, matches, propose, restartFirst, trio } from './trio.ts'
+import { campaign, change, edited, elected, soleLeader, grant, guardOf, LOG, matches, propose, restartFirst, trio } from './trio.ts'
 import { print } from './print.ts'
 import { describe, expect, test } from 'vitest'
 import type { Farewell, TimeoutNow } from './state.ts'
@@ -26,7 +26,7 @@ describe('invalid elections', () => {
     campaign(history, 'n3')
     grant(history, 'n2', 'n1')
     const asked = asks('n3', 'n2', 3, '6@2')
-    history.hear('n2', asked, { after: { votedFor: 'n3' }, save: true, held: [answers(asked, true)] })
+    history.receive('n2', asked, { after: { votedFor: 'n3' }, save: true, held: [answers(asked, true)] })
     expect(print(history.deviation)).toMatchInlineSnapshot(`
       "step 53, n2: GrantVote
         guard    one vote a term: none was given, or to the same candidate
@@ -49,7 +49,7 @@ describe('invalid elections', () => {
   test('the checker rejects a vote that is sent before it is saved', () => {
     const history = campaign(trio(), 'n3')
     const asked = asks('n3', 'n2', 3, '6@2')
-    history.hear('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, save: true, sent: [answers(asked, true)] })
+    history.receive('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, save: true, sent: [answers(asked, true)] })
     expect(guardOf(history)).toBe('Send: a vote leaves once it is durable')
   })
 
@@ -57,7 +57,7 @@ describe('invalid elections', () => {
     const history = edited(trio(), 'n2')
     campaign(history, 'n3')
     const asked = asks('n3', 'n2', 3, '6@2')
-    history.hear('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, save: true, held: [answers(asked, true)] })
+    history.receive('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, save: true, held: [answers(asked, true)] })
     expect(guardOf(history)).toBe('GrantVote: the candidate is at least as up to date')
   })
 
@@ -78,7 +78,7 @@ describe('invalid elections', () => {
   })
 
   test('the checker rejects a sole voter that leads before its own vote is saved', () => {
-    const history = founder()
+    const history = soleLeader()
       .start('n1', { currentTerm: 2, votedFor: 'n1', log: LOG.slice(0, 2), commitIndex: 2 })
       .step('n1', { after: { currentTerm: 3, votedFor: 'n1', role: 'candidate' }, save: true })
       .step('n1', { after: { role: 'leader' }, entries: [entry(3, 'noop')] })
@@ -86,11 +86,11 @@ describe('invalid elections', () => {
   })
 
   test('the checker rejects a learner that campaigns', () => {
-    const history = change(founder(), 1, LOG[2]!).saved('n1', [], { after: { commitIndex: 3 } })
+    const history = change(soleLeader(), 1, LOG[2]!).saved('n1', [], { after: { commitIndex: 3 } })
     const append = appends('n1', 'n2', 2, '0@0', LOG.slice(0, 3), 3)
     history.step('n1', { sent: [append] })
     const after = { currentTerm: 2, leader: 'n1', commitIndex: 3 }
-    history.hear('n2', append, { after, entries: append.entries, save: true, held: [acks(append, 3)] }).saved('n2', [acks(append, 3)])
+    history.receive('n2', append, { after, entries: append.entries, save: true, held: [acks(append, 3)] }).saved('n2', [acks(append, 3)])
     history.step('n2', { after: { currentTerm: 3, votedFor: 'n2', role: 'candidate', leader: null }, save: true })
     expect(guardOf(history)).toBe('Timeout: it may campaign: a voter, or one that only its own uncommitted log removes')
   })
@@ -104,7 +104,7 @@ describe('invalid elections', () => {
   test('the checker rejects a new term that is never saved', () => {
     const history = campaign(trio(), 'n3')
     const asked = asks('n3', 'n2', 3, '6@2')
-    history.hear('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, held: [answers(asked, true)] })
+    history.receive('n2', asked, { after: { currentTerm: 3, votedFor: 'n3', leader: null }, held: [answers(asked, true)] })
     expect(guardOf(history)).toBe('Owe: what is not durable is being saved, or waits for the save in flight')
   })
 

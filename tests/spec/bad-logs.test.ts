@@ -6,14 +6,14 @@ import { acks, answers, appends, asks, configuration, entry, refuses } from './h
 import { ackOf, campaign, change, EDIT, edited, elected, grant, guardOf, LOG, matches, propose, toOthers, trio } from './trio.ts'
 import { print } from './print.ts'
 import { describe, expect, test } from 'vitest'
-import type { History, Told } from './history.ts'
+import type { History, StepSpec } from './history.ts'
 import type { Farewell } from './state.ts'
 
 describe('invalid replication and membership changes', () => {
   test('the checker rejects an ack sent before its entries are saved', () => {
     const history = propose(trio())
     const [append] = toOthers('6@2', [EDIT], 6)
-    history.hear('n2', append!, { entries: [EDIT], save: true, sent: [acks(append!, 6)] })
+    history.receive('n2', append!, { entries: [EDIT], save: true, sent: [acks(append!, 6)] })
     expect(print(history.deviation)).toMatchInlineSnapshot(`
       "step 44, n2: Send
         guard    an ack leaves once all that it vouches for is durable
@@ -30,16 +30,16 @@ describe('invalid replication and membership changes', () => {
   test('the checker rejects a heartbeat ack that covers entries still being saved', () => {
     const history = propose(trio())
     const [append] = toOthers('6@2', [EDIT], 6)
-    history.hear('n2', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
+    history.receive('n2', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
     const [heartbeat] = toOthers('7@2', [], 6)
-    history.step('n1', { sent: [heartbeat!] }).hear('n2', heartbeat!, { sent: [acks(heartbeat!, 6)] })
+    history.step('n1', { sent: [heartbeat!] }).receive('n2', heartbeat!, { sent: [acks(heartbeat!, 6)] })
     expect(guardOf(history)).toBe('Send: an ack leaves once all that it vouches for is durable')
   })
 
   test('the checker rejects a log truncated by a duplicate AppendEntries', () => {
     const history = edited(trio(), 'n2')
     const [again] = toOthers('5@2', [LOG[5]!], 5)
-    history.hear('n2', again!, { keep: 6, save: true, held: [acks(again!, 6)] })
+    history.receive('n2', again!, { keep: 6, save: true, held: [acks(again!, 6)] })
     expect(print(history.deviation)).toMatchInlineSnapshot(`
       "step 47, n2: Conform
         guard    the log is what the actions make it
@@ -55,14 +55,14 @@ describe('invalid replication and membership changes', () => {
     const history = propose(trio())
     const more = appends('n1', 'n2', 2, '7@2', [entry(2, 'more')], 6)
     history.step('n1', { inputs: [{ type: 'proposal', commands: ['more'] }], entries: [entry(2, 'more')], sent: [more] })
-    history.hear('n2', more, { entries: [entry(2, 'more')], save: true, held: [acks(more, 6)] })
+    history.receive('n2', more, { entries: [entry(2, 'more')], save: true, held: [acks(more, 6)] })
     expect(guardOf(history)).toBe('AcceptEntries: the log has an entry of prevLogTerm at prevLogIndex')
   })
 
   test('the checker rejects a follower that commits beyond what the message verified', () => {
     const history = edited(trio(), 'n2')
     const [, append] = toOthers('6@2', [EDIT], 6)
-    history.hear('n3', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
+    history.receive('n3', append!, { entries: [EDIT], save: true, held: [acks(append!, 6)] })
     const heartbeat = appends('n1', 'n3', 2, '6@2', [], 7)
     history.saved('n1', [], {
       inputs: [ackOf('n2', 7)],
@@ -75,10 +75,10 @@ describe('invalid replication and membership changes', () => {
       },
       sent: [heartbeat],
     })
-    history.hear('n3', heartbeat, { after: { commitIndex: 7 }, held: [acks(heartbeat, 7)] })
+    history.receive('n3', heartbeat, { after: { commitIndex: 7 }, held: [acks(heartbeat, 7)] })
     expect(guardOf(history)).toBe('Reply: an answer tells the commit index of its sender')
     const quiet = edited(trio(), 'n2').step('n1', { sent: [appends('n1', 'n3', 2, '6@2', [], 6)] })
-    quiet.hear('n3', appends('n1', 'n3', 2, '6@2', [], 6), { after: { commitIndex: 7 }, held: [acks(heartbeat, 6)] })
+    quiet.receive('n3', appends('n1', 'n3', 2, '6@2', [], 6), { after: { commitIndex: 7 }, held: [acks(heartbeat, 6)] })
     expect(guardOf(quiet)).toBe('Conform: commitIndex goes as far as a message verified, or a majority has it')
   })
 
@@ -86,9 +86,9 @@ describe('invalid replication and membership changes', () => {
     const history = elected((history) => propose(history).saved('n1'), [EDIT])
     const append = appends('n1', 'n2', 3, '6@2', [EDIT], 6)
     history.step('n1', { sent: [append] })
-    history.hear('n2', append, { after: { leader: 'n1' }, entries: [EDIT], save: true, held: [acks(append, 6)] })
+    history.receive('n2', append, { after: { leader: 'n1' }, entries: [EDIT], save: true, held: [acks(append, 6)] })
     history.saved('n2', [acks(append, 6)])
-    history.hear('n1', acks(append, 6), {
+    history.receive('n1', acks(append, 6), {
       after: {
         matchIndex: [
           ['n2', 7],
@@ -126,7 +126,7 @@ describe('invalid replication and membership changes', () => {
     const removal = entry(2, configuration('n2 n3'))
     const appends = toOthers('6@2', [removal], 6)
     const history = change(trio(), 6, removal, appends)
-    history.hear('n2', appends[0]!, { entries: [removal], save: true, held: [acks(appends[0]!, 6)] }).saved('n2', [acks(appends[0]!, 6)])
+    history.receive('n2', appends[0]!, { entries: [removal], save: true, held: [acks(appends[0]!, 6)] }).saved('n2', [acks(appends[0]!, 6)])
     history.saved('n1', [], {
       inputs: [ackOf('n2', 7)],
       after: {
@@ -146,11 +146,11 @@ describe('invalid replication and membership changes', () => {
     const removed = (): History => {
       const history = change(trio(), 6, removal, appends)
       for (const append of appends) {
-        history.hear(append.to, append, { entries: [removal], save: true, held: [acks(append, 6)] }).saved(append.to, [acks(append, 6)])
+        history.receive(append.to, append, { entries: [removal], save: true, held: [acks(append, 6)] }).saved(append.to, [acks(append, 6)])
       }
       return history
     }
-    const told: Told = { inputs: [ackOf('n2', 7), ackOf('n3', 7)], after: { ...matches(7), commitIndex: 7 } }
+    const told: StepSpec = { inputs: [ackOf('n2', 7), ackOf('n3', 7)], after: { ...matches(7), commitIndex: 7 } }
     expect(guardOf(removed().saved('n1', [], told))).toBe('Conform: who removed itself leads until that is committed, and no longer')
     const after = { role: 'follower', matchIndex: [], commitIndex: 7 } as const
     expect(print(removed().saved('n1', [], { ...told, after }).deviation)).toBe('a behaviour of the specification')
@@ -162,7 +162,7 @@ describe('invalid replication and membership changes', () => {
     campaign(history, 'n3')
     grant(history, 'n2', 'n3')
     const noop = entry(3, 'noop')
-    history.hear('n3', answers(asks('n3', 'n2', 3, '6@2'), true), {
+    history.receive('n3', answers(asks('n3', 'n2', 3, '6@2'), true), {
       after: {
         role: 'leader',
         votes: [],
@@ -176,7 +176,7 @@ describe('invalid replication and membership changes', () => {
       sent: [appends('n3', 'n1', 3, '6@2', [noop], 6)],
     })
     const append = appends('n3', 'n1', 3, '6@2', [noop], 6)
-    history.hear('n1', append, {
+    history.receive('n1', append, {
       after: {
         role: 'follower',
         currentTerm: 3,
@@ -204,14 +204,14 @@ describe('invalid replication and membership changes', () => {
 
   test('the checker rejects a message that was never sent, and an entry that was never proposed', () => {
     const [append] = toOthers('6@2', [EDIT], 6)
-    expect(guardOf(trio().hear('n2', append!, { entries: [EDIT] }))).toBe('Receive: it was sent')
+    expect(guardOf(trio().receive('n2', append!, { entries: [EDIT] }))).toBe('Receive: it was sent')
     expect(guardOf(trio().step('n1', { entries: [EDIT], save: true }))).toBe('Conform: the log is what the actions make it')
   })
 
   test("the checker rejects a rejection hint that does not match the follower's log", () => {
     const history = propose(trio())
     const more = appends('n1', 'n2', 2, '7@2', [], 6)
-    history.step('n1', { sent: [more] }).hear('n2', more, { sent: [refuses(more, 2, '6@1', 6)] })
+    history.step('n1', { sent: [more] }).receive('n2', more, { sent: [refuses(more, 2, '6@1', 6)] })
     expect(guardOf(history)).toBe("RejectEntries: its hint is an entry of its log that may be the leader's too")
   })
 })

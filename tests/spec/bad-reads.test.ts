@@ -19,13 +19,13 @@ function asked(): History {
 
 /** n2 acknowledges the first of these heartbeats. */
 function acknowledged(history: History, [beat]: readonly AppendEntries[]): History {
-  return history.hear('n2', beat!, { sent: [acks(beat!, 6)] })
+  return history.receive('n2', beat!, { sent: [acks(beat!, 6)] })
 }
 
 describe('reads in the specification', () => {
   test('the checker accepts a read confirmed by one of two followers', () => {
     const history = acknowledged(asked(), beats(10))
-    history.hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    history.receive('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(print(history.deviation)).toBe('a behaviour of the specification')
   })
 
@@ -34,10 +34,10 @@ describe('reads in the specification', () => {
     const reply: ReadIndexReply = { type: 'ReadIndexReply', from: 'n1', to: 'n3', term: 2, id: 1, index: 6 }
     const history = trio()
       .step('n3', { inputs: [READ, APPLIED], sent: [question] })
-      .hear('n1', question, { sent: beats(10) })
+      .receive('n1', question, { sent: beats(10) })
     acknowledged(history, beats(10))
-      .hear('n1', acks(beats(10)[0]!, 6), { sent: [reply] })
-      .hear('n3', reply, { answered: [ANSWER] })
+      .receive('n1', acks(beats(10)[0]!, 6), { sent: [reply] })
+      .receive('n3', reply, { answered: [ANSWER] })
     expect(print(history.deviation)).toBe('a behaviour of the specification')
   })
 
@@ -52,7 +52,7 @@ describe('reads in the specification', () => {
     const history = trio()
       .step('n1', { sent: beats(10) })
       .step('n1', { inputs: [READ, APPLIED], sent: beats(20) })
-    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    acknowledged(history, beats(10)).receive('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(guardOf(history)).toBe(quorumGuard)
   })
 
@@ -60,13 +60,13 @@ describe('reads in the specification', () => {
     const history = trio()
       .step('n1', { sent: beats(10) })
       .step('n1', { inputs: [READ, APPLIED], sent: beats(10) })
-    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    acknowledged(history, beats(10)).receive('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(guardOf(history)).toBe(quorumGuard)
   })
 
   test('the checker rejects a read answered before its index is applied', () => {
     const history = trio().step('n1', { inputs: [READ], sent: beats(10) })
-    acknowledged(history, beats(10)).hear('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
+    acknowledged(history, beats(10)).receive('n1', acks(beats(10)[0]!, 6), { answered: [ANSWER] })
     expect(guardOf(history)).toBe('AnswerRead: it is applied here')
   })
 
@@ -79,17 +79,17 @@ describe('reads in the specification', () => {
     const history = grant(campaign(trio(), 'n2'), 'n3', 'n2')
     const noop = entry(3, 'noop')
     const after = { role: 'leader', votes: [], matchIndex: [], nextIndex: [] } as const
-    history.hear('n2', answers(asks('n2', 'n3', 3, '6@2'), true), { after, entries: [noop], save: true })
+    history.receive('n2', answers(asks('n2', 'n3', 3, '6@2'), true), { after, entries: [noop], save: true })
     const beat = appends('n2', 'n3', 3, '6@2', [], 6, 10)
     history.step('n2', { inputs: [READ, APPLIED], sent: [beat] })
-    history.hear('n3', beat, { after: { leader: 'n2' }, sent: [acks(beat, 6)] })
-    history.hear('n2', acks(beat, 6), { after: { matchIndex: [['n3', 6]] }, answered: [ANSWER] })
+    history.receive('n3', beat, { after: { leader: 'n2' }, sent: [acks(beat, 6)] })
+    history.receive('n2', acks(beat, 6), { after: { matchIndex: [['n3', 6]] }, answered: [ANSWER] })
     expect(guardOf(history)).toBe('ConfirmRead: it committed an entry of its own term before')
   })
 
   test('the checker rejects an ack that echoes a later send time than its request had', () => {
     const [beat] = beats(10)
-    const history = asked().hear('n2', beat!, { sent: [{ ...acks(beat!, 6), sentAt: 11 }] })
+    const history = asked().receive('n2', beat!, { sent: [{ ...acks(beat!, 6), sentAt: 11 }] })
     expect(guardOf(history)).toBe('AnswerAppend: it brings back when that was sent')
   })
 })

@@ -5,7 +5,7 @@ import * as incarnations from './incarnations.ts'
 import * as membership from './membership.ts'
 import type { Observation, Started } from './observation.ts'
 import * as replication from './replication.ts'
-import { emptyCluster, printOf } from './state.ts'
+import { emptyCluster, messageKey } from './state.ts'
 import type { Cluster, Farewell, Id, Server } from './state.ts'
 
 export interface Deviation {
@@ -52,7 +52,7 @@ export class Check {
       case 'stepped':
         return explainStep(actor, observation)
       case 'saved':
-        for (const message of observation.sent) actor.take(incarnations.letGo, { message, number: observation.number })
+        for (const message of observation.sent) actor.take(incarnations.releaseHeld, { message, number: observation.number })
         actor.take(incarnations.saveDone, observation)
         for (const message of observation.sent) actor.take(incarnations.send, { message, wasHeld: true })
         return
@@ -68,7 +68,7 @@ export class Check {
     const given = { ...start, stored: { currentTerm, votedFor, log } }
     if (this.cluster.servers.has(actor.id)) return actor.take(incarnations.restart, given)
     this.cluster.servers.set(actor.id, incarnations.blank(actor.id))
-    actor.take(log.length > 0 ? incarnations.found : incarnations.mint, given)
+    actor.take(log.length > 0 ? incarnations.createCluster : incarnations.createNode, given)
   }
 
   #leave(actor: Actor, said: readonly Farewell[]): void {
@@ -81,7 +81,7 @@ export class Check {
     actor.take(membership.farewell, { said, nodes, removal })
     for (const message of said) {
       if (message.append !== null) actor.take(replication.appendEntries, { message: message.append, mayEndWith: removal })
-      this.cluster.network.add(printOf(message))
+      this.cluster.network.add(messageKey(message))
     }
   }
 }

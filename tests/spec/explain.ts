@@ -5,10 +5,10 @@
 import type { Actor } from './action.ts'
 import * as elections from './elections.ts'
 import type { Candidacy } from './elections.ts'
-import { hearInstall, hearLent, type Reply } from './installs.ts'
+import { handleInstallSnapshot, handleStateTransfer, type Reply } from './installs.ts'
 import * as incarnations from './incarnations.ts'
 import * as membership from './membership.ts'
-import type { Given, Stepped } from './observation.ts'
+import type { ObservedInput, Stepped } from './observation.ts'
 import * as outcome from './outcome.ts'
 import * as reads from './reads.ts'
 import * as replication from './replication.ts'
@@ -43,14 +43,14 @@ export function explainStep(actor: Actor, step: Stepped): void {
   actor.take(outcome.conform, { step, logBefore: context.logBefore })
   for (const read of step.answered) actor.take(reads.answerRead, read)
   if (step.save !== null) actor.take(incarnations.issueSave, step.save)
-  actor.take(incarnations.owe, null)
+  actor.take(incarnations.checkSaving, null)
   for (const { message, after } of step.sent) {
     if (after === null) actor.take(incarnations.send, { message, wasHeld: false })
     else actor.take(incarnations.hold, { message, after })
   }
 }
 
-function handleInput(context: StepContext, input: Given): void {
+function handleInput(context: StepContext, input: ObservedInput): void {
   const { actor } = context
   switch (input.type) {
     case 'message':
@@ -65,7 +65,7 @@ function handleInput(context: StepContext, input: Given): void {
       return
     }
     case 'saved':
-      return actor.take(incarnations.hearSaved, input)
+      return actor.take(incarnations.handleSaved, input)
     case 'change':
       return changeMembers(context, input)
     case 'transfer':
@@ -78,9 +78,9 @@ function handleInput(context: StepContext, input: Given): void {
       actor.take(reads.askToRead, input)
       return gather(context, actor.id, input.id)
     case 'applied':
-      return actor.take(replication.hearApplied, input)
+      return actor.take(replication.handleApplied, input)
     case 'lent':
-      context.installed = hearLent(actor, input) ?? context.installed
+      context.installed = handleStateTransfer(actor, input) ?? context.installed
       return
     case 'snapshot':
     case 'gone':
@@ -107,7 +107,7 @@ function handleMessage(context: StepContext, message: Message): void {
     case 'Propose':
       return takeCommands(context, message.commands)
     case 'InstallSnapshot':
-      context.installed = hearInstall(context, message) ?? context.installed
+      context.installed = handleInstallSnapshot(context, message) ?? context.installed
       return
     case 'InstallSnapshotReply':
       return followTerm(context, message)
@@ -117,7 +117,7 @@ function handleMessage(context: StepContext, message: Message): void {
       return gather(context, message.from, message.id)
     case 'ReadIndexReply': {
       const { id, index } = message
-      if (index !== null) context.actor.take(reads.hearReadIndexReply, { id, index })
+      if (index !== null) context.actor.take(reads.handleReadIndexReply, { id, index })
       return
     }
     case 'ProposeRefused':
@@ -156,7 +156,7 @@ function handleAppendEntries(context: StepContext, append: AppendEntries): void 
   const [reply] = replies
   if (append.term >= actor.server.currentTerm) {
     followTerm(context, append)
-    actor.take(replication.hearLeader, append)
+    actor.take(replication.followLeader, append)
   }
   const agreed = { append, result: { success: true, matchIndex: append.prevLogIndex + append.entries.length } } as const
   if (append.quiet && actor.may(replication.acceptEntries, agreed)) return actor.take(replication.acceptEntries, agreed)
@@ -170,9 +170,9 @@ function handleAppendEntries(context: StepContext, append: AppendEntries): void 
 function handleAppendReply(context: StepContext, answer: AppendEntriesReply): void {
   const { actor } = context
   followTerm(context, answer)
-  const isKnown = replication.toldBy(actor.server).includes(answer.from)
+  const isKnown = replication.replicationTargets(actor.server).includes(answer.from)
   if (isKnown && actor.may(replication.countAck, answer)) actor.take(replication.countAck, answer)
-  if (actor.may(reads.vouch, answer)) actor.take(reads.vouch, answer)
+  if (actor.may(reads.countReadAck, answer)) actor.take(reads.countReadAck, answer)
 }
 
 /** Registers a read at the leader. Any other server forwards or refuses it, which changes no state. */
@@ -183,8 +183,8 @@ function gather({ actor }: StepContext, node: Id, id: number): void {
 function handleFarewell(context: StepContext, message: Farewell): void {
   const { actor } = context
   if (message.append !== null) handleAppendEntries(context, message.append)
-  if (!actor.may(membership.hearFarewell, message)) return
-  actor.take(membership.hearFarewell, message)
+  if (!actor.may(membership.handleFarewell, message)) return
+  actor.take(membership.handleFarewell, message)
   if (message.successors[0] === actor.id) campaignAtOnce(context, 'Farewell')
 }
 
@@ -198,7 +198,7 @@ function takeCommands(context: StepContext, commands: readonly string[]): void {
   }
 }
 
-function changeMembers(context: StepContext, { at, entry: asked }: Extract<Given, { type: 'change' }>): void {
+function changeMembers(context: StepContext, { at, entry: asked }: Extract<ObservedInput, { type: 'change' }>): void {
   const { actor } = context
   const entry = entryAt(context, actor.server.log.length + 1)
   if (actor.server.role !== 'leader' || entry?.body !== asked.body || entry.configuration === null) return
@@ -271,7 +271,7 @@ function explainSent({ actor, step, candidacies }: StepContext, message: Message
     case 'InstallSnapshot':
       return actor.take(snapshots.sendSnapshot, message)
     case 'Propose':
-      return actor.take(outcome.sendOn, { message, inputs: step.inputs })
+      return actor.take(outcome.forward, { message, inputs: step.inputs })
     case 'Farewell':
       return actor.take(outcome.answer, { unexplained: [message] })
     case 'ReadIndex':

@@ -95,8 +95,8 @@ function replication(): void {
   append('leaderCommit is no more than it knows committed', appends('n1', 'n2', 2, '6@2', [], 7))
   const quiet = { message: { ...appends('n1', 'n2', 2, '6@2', [], 6), quiet: true }, mayEndWith: null }
   row(R.appendEntries, 'quiet is only what tells a commit index to one that stays', quiet, 'n1', { departing: new Set(['n2']) })
-  row(R.hearLeader, 'the term is the current one', appends('n1', 'n2', 1, '6@2', [], 6), 'n2')
-  row(R.hearLeader, 'the receiver does not lead this very term', appends('n2', 'n1', 2, '6@2', [], 6))
+  row(R.followLeader, 'the term is the current one', appends('n1', 'n2', 1, '6@2', [], 6), 'n2')
+  row(R.followLeader, 'the receiver does not lead this very term', appends('n2', 'n1', 2, '6@2', [], 6))
   const accept = (guard: string, append: AppendEntries, matchIndex: number): void =>
     row(R.acceptEntries, guard, { append, result: { success: true, matchIndex } }, 'n2')
   accept('the term is the current one', appends('n1', 'n2', 3, '6@2', [], 6), 6)
@@ -127,8 +127,8 @@ function reads(): void {
   row(Q.sendReadIndex, 'a client asked it', message, 'n2')
   row(Q.gatherRead, 'it leads', { node: 'n3', id: 1 }, 'n2')
   const ack = acks(appends('n1', 'n2', 2, '6@2', [], 6), 6)
-  row(Q.vouch, 'it leads the term of the answer', { ...ack, term: 1 })
-  row(Q.vouch, 'a refusal may be of an older term', refuses(appends('n1', 'n2', 2, '6@2', [], 6), 2, '5@2'))
+  row(Q.countReadAck, 'it leads the term of the answer', { ...ack, term: 1 })
+  row(Q.countReadAck, 'a refusal may be of an older term', refuses(appends('n1', 'n2', 2, '6@2', [], 6), 2, '5@2'))
   const asked = (...by: readonly string[]): Partial<Server> => ({ asked: new Map([['n3 1', { after: 0, vouched: new Set(by) }]]) })
   const confirm = (guard: string, change: Partial<Server>, index = 6, node = 'n1'): void =>
     row(Q.confirmRead, guard, { node: 'n3', id: 1, index }, node, change)
@@ -138,7 +138,7 @@ function reads(): void {
   confirm('it committed an entry of its own term before', { ...asked('n2'), commitIndex: 1 })
   confirm('it tells what it knows committed', asked('n2'), 5)
   confirm('a majority of the voters in force vouches for it, itself only if it votes', asked('n9'))
-  row(Q.hearReadIndexReply, 'a client asked it', { id: 9, index: 6 }, 'n2')
+  row(Q.handleReadIndexReply, 'a client asked it', { id: 9, index: 6 }, 'n2')
   const confirmed = new Set(['1 5'])
   const simulation: Cluster = { ...cluster, reads: new Map([['n2 1', 6]]) }
   const answer = (guard: string, index: number, change: Partial<Server>): void =>
@@ -146,7 +146,7 @@ function reads(): void {
   answer('a leader confirmed it', 6, { confirmed })
   answer('it is applied here', 5, { confirmed, machine: 4 })
   answer('Linearizability: whatever anybody knew committed when it was asked', 5, { confirmed, machine: 6 })
-  row(R.hearApplied, 'it was handed out', { index: 7 })
+  row(R.handleApplied, 'it was handed out', { index: 7 })
 }
 
 type Changed = Parameters<(typeof M.changeConfiguration)['effect']>[1]
@@ -184,17 +184,17 @@ function membership(): void {
   leave('it adds its removal only with no change in flight', {}, to('n2 n3'), 'n1', { commitIndex: 5 })
   leave('it removes itself and nobody else, and somebody else votes', {}, to('n1 n2'))
   leave('those that hear of its removal are a majority without it, but not with it', {}, to('n2 n3'))
-  row(M.hearFarewell, 'it follows, and the leader is among those that leave', bye)
-  row(M.hearFarewell, 'the term is not over', { ...bye, term: 1 }, 'n2')
+  row(M.handleFarewell, 'it follows, and the leader is among those that leave', bye)
+  row(M.handleFarewell, 'the term is not over', { ...bye, term: 1 }, 'n2')
 }
 
 function incarnations(): void {
   const blank = { currentTerm: 0, votedFor: null, log: [] }
   const start = { incarnation: 2, stored: blank, commitIndex: 0, applied: 0, asksFirst: false }
-  row(L.found, 'no cluster was founded before', start)
-  row(L.found, 'the founder is the only voter', start, 'n1', {}, emptyCluster())
-  row(L.mint, 'a new id has nothing', { ...start, stored: { ...blank, currentTerm: 1 } })
-  row(L.mint, 'and knows of nothing committed', { ...start, commitIndex: 1 })
+  row(L.createCluster, 'no cluster was founded before', start)
+  row(L.createCluster, 'the founder is the only voter', start, 'n1', {}, emptyCluster())
+  row(L.createNode, 'a new id has nothing', { ...start, stored: { ...blank, currentTerm: 1 } })
+  row(L.createNode, 'and knows of nothing committed', { ...start, commitIndex: 1 })
   const stored = { currentTerm: 2, votedFor: null, log: LOG }
   row(L.restart, 'each start has a higher incarnation', { ...start, incarnation: 1 }, 'n2')
   row(L.restart, 'with term, vote and log as on disk, the write that was under way done or not', start, 'n2')
@@ -217,10 +217,10 @@ function incarnations(): void {
   row(L.receive, 'it was sent', appends('n1', 'n2', 9, '6@2', [], 6), 'n2')
   row(L.run, 'it runs: it neither left nor stopped', { incarnation: 1 }, 'n2', { runs: false })
   row(L.run, 'it is its newest incarnation', { incarnation: 2 }, 'n2')
-  row(L.hearSaved, 'that save is done', { number: 99 }, 'n2')
-  row(L.owe, 'what is not durable is being saved, or waits for the save in flight', null, 'n2', { votedFor: 'n3' })
+  row(L.handleSaved, 'that save is done', { number: 99 }, 'n2')
+  row(L.checkSaving, 'what is not durable is being saved, or waits for the save in flight', null, 'n2', { votedFor: 'n3' })
   row(L.hold, 'it waits for a save that is issued or owed', { message: old, after: 99 }, 'n2')
-  row(L.letGo, 'it waited for this save', { message: old, number: 99 }, 'n2')
+  row(L.releaseHeld, 'it waited for this save', { message: old, number: 99 }, 'n2')
 }
 
 function outcomes(): void {
@@ -239,8 +239,8 @@ function outcomes(): void {
   row(O.answerInstall, answered, { install, reply: null }, 'n2')
   row(O.answer, 'nothing is said that nobody asked for', { unexplained: [ack] }, 'n2')
   const message = { type: 'Propose', from: 'n1', to: 'n2', term: 2, commands: ['edit'] } as const
-  row(O.sendOn, 'who leads sends nothing on', { message, inputs: [] })
-  row(O.sendOn, 'only what its own clients proposed in this step', { message, inputs: [] }, 'n2')
+  row(O.forward, 'who leads sends nothing on', { message, inputs: [] })
+  row(O.forward, 'only what its own clients proposed in this step', { message, inputs: [] }, 'n2')
 
   const server = cluster.servers.get('n1')!
   const { currentTerm, votedFor, role, commitIndex } = server
@@ -283,8 +283,8 @@ function snapshots(): void {
   row(S.installSnapshot, 'it goes beyond what is committed here', chunk({}), 'n2')
   row(S.installSnapshot, 'what it covers is committed', chunk({ index: 7 }), 'n2')
   const lent = { index: 6, lastTerm: 2 }
-  row(S.takeLent, 'its log does not name it', lent, 'n2', { leader: null })
-  row(S.takeLent, 'it knows no leader', lent, 'n2', { log: [entry(1, configuration('n1'))], leader: 'n1' })
+  row(S.acceptStateTransfer, 'its log does not name it', lent, 'n2', { leader: null })
+  row(S.acceptStateTransfer, 'it knows no leader', lent, 'n2', { log: [entry(1, configuration('n1'))], leader: 'n1' })
   row(S.restore, 'the state machine goes on from the snapshot that was installed', { restored: null, installed: 6 }, 'n2')
 }
 

@@ -33,7 +33,7 @@ interface Recorded {
 }
 
 /** The parts of a step that a test specifies. Everything else stays unchanged. */
-export interface Told {
+export interface StepSpec {
   readonly inputs?: Stepped['inputs']
   readonly after?: Partial<View>
   /** Appended entries. */
@@ -78,7 +78,7 @@ export class History {
     return this.see(started)
   }
 
-  step(node: Id, spec: Told): this {
+  step(node: Id, spec: StepSpec): this {
     const before = this.#nodes.get(node)!
     const { entries = [], keep = before.log.length, sent = [], held = [] } = spec
     const log = [...before.log.slice(0, keep), ...entries]
@@ -110,13 +110,13 @@ export class History {
   readonly #applied = new Map<Id, number>()
 
   /** Completes the latest save, sends the messages that waited for it, and steps the node with the `saved` input. */
-  saved(node: Id, sent: readonly Message[] = [], spec: Told = {}): this {
+  saved(node: Id, sent: readonly Message[] = [], spec: StepSpec = {}): this {
     const { saves: number, incarnation } = this.#nodes.get(node)!
     this.see({ type: 'saved', node, incarnation, number, sent })
     return this.step(node, { ...spec, inputs: [{ type: 'saved', number }, ...(spec.inputs ?? [])] })
   }
 
-  hear(node: Id, message: Message, spec: Told = {}): this {
+  receive(node: Id, message: Message, spec: StepSpec = {}): this {
     return this.step(node, { ...spec, inputs: [{ type: 'message', message }, ...(spec.inputs ?? [])] })
   }
 }

@@ -2,7 +2,7 @@
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { isDurable } from './replication.ts'
-import { areEqual, configurationOf, isSameStored, lastTerm, printOf } from './state.ts'
+import { areEqual, configurationOf, isSameStored, lastTerm, messageKey } from './state.ts'
 import type { Entries, Id, Message, RequestVote, Server, Stored } from './state.ts'
 
 interface Start {
@@ -14,7 +14,7 @@ interface Start {
 }
 
 /** Creates a new list: a single-voter cluster that is durable before any other node learns of it. */
-export const found = action<Start>(
+export const createCluster = action<Start>(
   'Found',
   {
     'no cluster was founded before': ({ cluster }) => !cluster.isFounded,
@@ -29,7 +29,7 @@ export const found = action<Start>(
   },
 )
 
-export const mint = action<Start>(
+export const createNode = action<Start>(
   'Mint',
   {
     'a new id has nothing': (_, { stored }) => stored.currentTerm === 0 && stored.votedFor === null && stored.log.length === 0,
@@ -108,7 +108,7 @@ export const send = action<Departure>(
       !wasHeld || message.term >= server.currentTerm,
   },
   ({ cluster }, { message }) => {
-    cluster.network.add(printOf(message))
+    cluster.network.add(messageKey(message))
     return {}
   },
 )
@@ -117,7 +117,7 @@ export const receive = action<Message>('Receive', {
   'it is addressed to this server': ({ server }, { to }) => to === server.id,
   // Propose and ProposeRefused are exempt: the leader's admission check, outside the core, may refuse client commands.
   'it was sent': ({ cluster }, message) =>
-    message.type === 'Propose' || message.type === 'ProposeRefused' || cluster.network.has(printOf(message)),
+    message.type === 'Propose' || message.type === 'ProposeRefused' || cluster.network.has(messageKey(message)),
 })
 
 export const stop = action<null>('Stop', {}, () => ({ runs: false }))
@@ -148,12 +148,12 @@ export const run = action<{ readonly incarnation: number }>('Run', {
   'it is its newest incarnation': ({ server }, { incarnation }) => incarnation === server.incarnation,
 })
 
-export const hearSaved = action<{ readonly number: number }>('HearSaved', {
+export const handleSaved = action<{ readonly number: number }>('HearSaved', {
   'that save is done': ({ server }, { number }) => !server.isSaving && server.issued.number === number,
 })
 
 /** Checked at the end of each step: all changed state is being saved or waits for the save in flight. */
-export const owe = action<null>('Owe', {
+export const checkSaving = action<null>('Owe', {
   'what is not durable is being saved, or waits for the save in flight': ({ server }) =>
     server.isSaving || isSameStored(server.issued, server),
 })
@@ -164,7 +164,7 @@ export const hold = action<{ readonly message: Message; readonly after: number }
   ({ server }, held) => ({ held: [...server.held, held] }),
 )
 
-export const letGo = action<{ readonly message: Message; readonly number: number }>('LetGo', {
+export const releaseHeld = action<{ readonly message: Message; readonly number: number }>('LetGo', {
   'it waited for this save': ({ server }, { message, number }) =>
-    server.held.some((held) => held.after <= number && printOf(held.message) === printOf(message)),
+    server.held.some((held) => held.after <= number && messageKey(held.message) === messageKey(message)),
 })

@@ -1,7 +1,7 @@
 /** Explains a server's handling of InstallSnapshot and of state transfers from other tabs. */
 import type { Actor } from './action.ts'
 import * as elections from './elections.ts'
-import type { Lent } from './observation.ts'
+import type { SnapshotEnd } from './observation.ts'
 import * as outcome from './outcome.ts'
 import * as replication from './replication.ts'
 import * as snapshots from './snapshots.ts'
@@ -10,13 +10,13 @@ import type { AppendEntriesReply, InstallSnapshot, InstallSnapshotReply, Request
 export type Reply = RequestVoteReply | AppendEntriesReply | InstallSnapshotReply
 
 /** Consumes the server's reply from `replies`. Returns the index of the installed snapshot, or null. */
-export function hearInstall(
+export function handleInstallSnapshot(
   { actor, replies }: { readonly actor: Actor; readonly replies: Reply[] },
   install: InstallSnapshot,
 ): number | null {
   if (install.term >= actor.server.currentTerm) {
     if (install.term > actor.server.currentTerm) actor.take(elections.updateTerm, { term: install.term })
-    actor.take(replication.hearLeader, install)
+    actor.take(replication.followLeader, install)
   }
   const reply = replies.shift()
   actor.take(outcome.answerInstall, { install, reply: reply ?? null })
@@ -29,8 +29,8 @@ export function hearInstall(
 }
 
 /** Returns the index of the transferred snapshot if it replaced the log, or null. */
-export function hearLent(actor: Actor, lent: Lent): number | null {
-  if (!actor.try(snapshots.takeLent, lent)) return null
+export function handleStateTransfer(actor: Actor, lent: SnapshotEnd): number | null {
+  if (!actor.try(snapshots.acceptStateTransfer, lent)) return null
   if (lent.lastTerm > actor.server.currentTerm) actor.take(elections.updateTerm, { term: lent.lastTerm })
   if (actor.try(snapshots.keepLog, lent)) return null
   actor.take(snapshots.installSnapshot, lent)

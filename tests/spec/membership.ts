@@ -122,7 +122,7 @@ export const farewell = action<Leaving>(
 )
 
 /** L5: a node that learns that the leader is leaving forgets it. */
-export const hearFarewell = action<Farewell>(
+export const handleFarewell = action<Farewell>(
   'HearFarewell',
   {
     'it follows, and the leader is among those that leave': ({ server }, { nodes }) =>

@@ -3,13 +3,13 @@ import { plainTransition } from '../../shared/host/transition.ts'
 import { runSeed } from '../sim/harness/run.ts'
 import { Check } from './check.ts'
 import { merge } from './merge.ts'
-import type { Seen } from './merge.ts'
+import type { TimedObservation } from './merge.ts'
 import { observe } from './observe.ts'
 import { print } from './print.ts'
 
 /** Records one simulation run, with a separate stream for each node. */
-async function streamsOf(seed: number): Promise<Map<string, Seen[]>> {
-  const streams = new Map<string, Seen[]>()
+async function streamsOf(seed: number): Promise<Map<string, TimedObservation[]>> {
+  const streams = new Map<string, TimedObservation[]>()
   await runSeed({
     seed,
     transition: (transition) => {
@@ -43,7 +43,7 @@ describe('merging the records of several tabs', () => {
   test("merge truncates records only where they depend on messages sent after the sender's record ends", async () => {
     const streams = [...(await recorded).values()]
     const whole = streams.flat().length
-    const [first, ...rest] = streams as [Seen[], ...Seen[][]]
+    const [first, ...rest] = streams as [TimedObservation[], ...TimedObservation[][]]
     const half = first.slice(0, first.length / 2)
     const check = new Check()
     for (const observation of merge([half, ...rest])) check.see(observation)

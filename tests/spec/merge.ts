@@ -1,8 +1,8 @@
 /** Merges the records of several tabs into one order in which every message is sent before it is received. */
 import type { Observation } from './observation.ts'
-import { printOf } from './state.ts'
+import { messageKey } from './state.ts'
 
-export interface Seen {
+export interface TimedObservation {
   /** In milliseconds, by clocks that nearly agree. Used only if causality does not decide. */
   readonly at: number
   readonly observation: Observation
@@ -14,7 +14,7 @@ interface Need {
   readonly what: string
 }
 
-interface Event extends Seen {
+interface Event extends TimedObservation {
   readonly incarnationKey: string
   readonly needs: readonly Need[]
   readonly gives: readonly string[]
@@ -29,7 +29,7 @@ const SLACK_MS = 100
  * A record is truncated where it depends on messages sent after the end of the sender's record. If no event has its dependencies met, the
  * earliest one is emitted anyway, and the checker reports what is missing.
  */
-export function merge(streams: readonly (readonly Seen[])[]): readonly Observation[] {
+export function merge(streams: readonly (readonly TimedObservation[])[]): readonly Observation[] {
   const queues = streams.map((stream) => eventsOf(stream).toReversed())
   const ends = endsOf(streams)
   const open = new Map<string, number>()
@@ -64,7 +64,7 @@ export function merge(streams: readonly (readonly Seen[])[]): readonly Observati
 }
 
 /** When the record of each node ends. */
-function endsOf(streams: readonly (readonly Seen[])[]): Map<string, number> {
+function endsOf(streams: readonly (readonly TimedObservation[])[]): Map<string, number> {
   const ends = new Map<string, number>()
   for (const { at, observation } of streams.flat()) ends.set(observation.node, Math.max(ends.get(observation.node) ?? at, at))
   return ends
@@ -78,7 +78,7 @@ function isAnyOpen(open: ReadonlyMap<string, number>, node: string, incarnation:
   })
 }
 
-function eventsOf(stream: readonly Seen[]): readonly Event[] {
+function eventsOf(stream: readonly TimedObservation[]): readonly Event[] {
   const incarnations = new Map<string, number>()
   return stream.map((seen) => {
     const { observation } = seen
@@ -94,7 +94,7 @@ function neededBy(observation: Observation): readonly Need[] {
   return observation.inputs.flatMap((input) => {
     if (input.type !== 'message' || input.message.type === 'ProposeRefused') return []
     const { message } = input
-    const whats = message.type === 'Propose' ? message.commands.map((command) => `command ${command}`) : [printOf(message)]
+    const whats = message.type === 'Propose' ? message.commands.map((command) => `command ${command}`) : [messageKey(message)]
     return whats.map((what) => ({ from: message.from, what }))
   })
 }
@@ -103,13 +103,13 @@ function givenBy(observation: Observation): readonly string[] {
   switch (observation.type) {
     case 'stepped': {
       const commands = observation.inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : []))
-      const sent = observation.sent.flatMap(({ message, after }) => (after === null ? [printOf(message)] : []))
+      const sent = observation.sent.flatMap(({ message, after }) => (after === null ? [messageKey(message)] : []))
       return [...commands.map((command) => `command ${command}`), ...sent]
     }
     case 'saved':
-      return observation.sent.map(printOf)
+      return observation.sent.map(messageKey)
     case 'left':
-      return observation.said.map(printOf)
+      return observation.said.map(messageKey)
     case 'started':
     case 'stopped':
       return []

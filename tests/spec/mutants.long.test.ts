@@ -1,7 +1,7 @@
 /** Checks that the specification checker names the expected guard for each mutant of the core. */
 import { describe, expect, test } from 'vitest'
 import { scheduleOf } from '../sim/harness/run.ts'
-import { mutantNamed, plant } from '../mutants/inject.ts'
+import { mutantNamed, inject } from '../mutants/inject.ts'
 import { checkSimulation } from './sample.ts'
 
 const SEEDS = 40
@@ -35,7 +35,7 @@ const EXPECTED_GUARDS: Readonly<Record<string, readonly string[]>> = {
 
 describe('the specification checker on mutants', () => {
   test.each(Object.entries(EXPECTED_GUARDS))('the checker names the expected guard for the mutant: %s', async (name, expected) => {
-    const { runSeed } = await plant(mutantNamed(name))
+    const { runSeed } = await inject(mutantNamed(name))
     let found: string | null = null
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
       // Skip cloned profiles, which violate the specification whatever the core does (docs/evidence.md).

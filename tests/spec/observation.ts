@@ -2,12 +2,12 @@
 import type { Configuration, Entries, Entry, Id, Message, Server } from './state.ts'
 
 /** The last entry that a transferred or installed snapshot covers. */
-export interface Lent {
+export interface SnapshotEnd {
   readonly index: number
   readonly lastTerm: number
 }
 
-export type Given =
+export type ObservedInput =
   | { readonly type: 'message'; readonly message: Message }
   | { readonly type: 'wake' }
   | { readonly type: 'proposal'; readonly commands: readonly string[] }
@@ -15,7 +15,7 @@ export type Given =
   | { readonly type: 'saved'; readonly number: number }
   | { readonly type: 'applied'; readonly index: number }
   | { readonly type: 'snapshot'; readonly index: number }
-  | ({ readonly type: 'lent' } & Lent)
+  | ({ readonly type: 'lent' } & SnapshotEnd)
   | { readonly type: 'change'; readonly at: number; readonly entry: Pick<Entry, 'body' | 'configuration'> }
   | { readonly type: 'mark'; readonly body: string }
   | { readonly type: 'transfer'; readonly to: Id }
@@ -60,7 +60,7 @@ export interface Started extends NodeIncarnation {
 /** One step: the inputs that were processed together, and the result. */
 export interface Stepped extends NodeIncarnation {
   readonly type: 'stepped'
-  readonly inputs: readonly Given[]
+  readonly inputs: readonly ObservedInput[]
   readonly after: View
   /** The log after the step: the old log up to `from - 1`, then `entries`. */
   readonly log: { readonly from: number; readonly entries: Entries }

@@ -4,7 +4,7 @@ import type { Message as Said } from '../../shared/raft/messages.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import type * as core from '../../shared/raft/types.ts'
-import type { Given, Observation, View } from './observation.ts'
+import type { ObservedInput, Observation, View } from './observation.ts'
 import type { AppendEntries, Configuration, Entry, Farewell, Message } from './state.ts'
 
 export function observe(transition: PlainTransition): Observation {
@@ -79,7 +79,7 @@ function viewOf({ currentTerm, votedFor, commitIndex, role, configurations, snap
   }
 }
 
-function inputOf(input: Plain<Input>): Given {
+function inputOf(input: Plain<Input>): ObservedInput {
   switch (input.type) {
     case 'message':
       return { type: 'message', message: messageOf(input.message) }

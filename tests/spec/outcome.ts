@@ -1,7 +1,7 @@
 /** Checks that a step has exactly the result that its actions require. */
 import { action } from './action.ts'
 import { isRemovedForGood } from './membership.ts'
-import type { Given, Stepped } from './observation.ts'
+import type { ObservedInput, Stepped } from './observation.ts'
 import { areEqual, configurationOf } from './state.ts'
 import type {
   AppendEntries,
@@ -38,7 +38,7 @@ export const answer = action<{ readonly unexplained: readonly Message[] }>('Answ
   'nothing is said that nobody asked for': (_, { unexplained }) => unexplained.length === 0,
 })
 
-export const sendOn = action<{ readonly message: Propose; readonly inputs: readonly Given[] }>('SendOn', {
+export const forward = action<{ readonly message: Propose; readonly inputs: readonly ObservedInput[] }>('SendOn', {
   'who leads sends nothing on': ({ server }) => server.role !== 'leader',
   'only what its own clients proposed in this step': (_, { message, inputs }) => {
     const own = new Set(inputs.flatMap((input) => (input.type === 'proposal' ? input.commands : [])))

@@ -1,6 +1,6 @@
 /** Prints a deviation: the step, the guard that failed, the arguments of the action, and the state of the server. */
 import type { Deviation } from './check.ts'
-import type { Given, Observation } from './observation.ts'
+import type { ObservedInput, Observation } from './observation.ts'
 import { configurationOf } from './state.ts'
 import type { Configuration, Entries, Message, Server, Stored } from './state.ts'
 
@@ -69,7 +69,7 @@ function observedLines(observed: Observation): readonly string[] {
   }
 }
 
-function inputText(input: Given): string {
+function inputText(input: ObservedInput): string {
   switch (input.type) {
     case 'message':
       return messageText(input.message)

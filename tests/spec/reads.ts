@@ -1,6 +1,6 @@
 /** Reads without log entries (8, dissertation 6.4). */
 import { action } from './action.ts'
-import type { Place } from './action.ts'
+import type { ActionContext } from './action.ts'
 import { configurationOf, isMajority, termAt } from './state.ts'
 import type { AppendEntriesReply, Id, ReadIndex, Server } from './state.ts'
 
@@ -32,7 +32,7 @@ export const gatherRead = action<Read>('GatherRead', { 'it leads': ({ server }) 
  * A successful AppendEntries reply shows that its sender still followed this leader, so it counts for all reads registered before the
  * request was sent.
  */
-export const vouch = action<AppendEntriesReply>(
+export const countReadAck = action<AppendEntriesReply>(
   'Vouch',
   {
     'it leads the term of the answer': ({ server }, { term }) => server.role === 'leader' && server.currentTerm === term,
@@ -69,7 +69,7 @@ export const confirmRead = action<Confirmation>(
   },
 )
 
-export const hearReadIndexReply = action<{ readonly id: number; readonly index: number }>(
+export const handleReadIndexReply = action<{ readonly id: number; readonly index: number }>(
   'HearReadIndexReply',
   { 'a client asked it': isAsked },
   ({ server }, read) => confirmed(server, read),
@@ -83,7 +83,7 @@ export const answerRead = action<{ readonly id: number; readonly index: number }
     index >= cluster.reads.get(keyOf({ node: server.id, id }))!,
 })
 
-function isAsked({ cluster, server }: Place, { id }: { readonly id: number }): boolean {
+function isAsked({ cluster, server }: ActionContext, { id }: { readonly id: number }): boolean {
   return cluster.reads.has(keyOf({ node: server.id, id }))
 }
 

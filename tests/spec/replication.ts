@@ -1,6 +1,6 @@
 /** Actions for log replication and commitment: 5.3, 5.4.2, Figures 2 and 8. */
 import { action } from './action.ts'
-import type { Place } from './action.ts'
+import type { ActionContext } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { areEqual, configurationOf, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
 import type { AppendEntries, AppendEntriesReply, Entries, Entry, Id, InstallSnapshot, Server } from './state.ts'
@@ -55,7 +55,7 @@ export const appendEntries = action<Append>(
 )
 
 /** Accepts the sender of a request in the current term as leader, whether or not its entries match (5.2). */
-export const hearLeader = action<AppendEntries | InstallSnapshot>(
+export const followLeader = action<AppendEntries | InstallSnapshot>(
   'HearLeader',
   {
     'the term is the current one': ({ server }, { term }) => term === server.currentTerm,
@@ -138,7 +138,7 @@ export const apply = action<{ readonly entries: Entries }>(
   },
 )
 
-export const hearApplied = action<{ readonly index: number }>(
+export const handleApplied = action<{ readonly index: number }>(
   'HearApplied',
   { 'it was handed out': ({ server }, { index }) => index <= server.applied },
   ({ server }, { index }) => ({ machine: Math.max(server.machine, index) }),
@@ -159,7 +159,7 @@ function merge(log: Entries, { prevLogIndex, entries }: AppendEntries): Entries 
   return first === -1 ? log : [...log.slice(0, prevLogIndex + first), ...entries.slice(first)]
 }
 
-function isAgreed({ cluster, server }: Place, entries: Entries): boolean {
+function isAgreed({ cluster, server }: ActionContext, entries: Entries): boolean {
   return entries.every((entry, k) => {
     const known = cluster.committed[server.applied + k]
     return known === undefined || isSameEntry(known, entry)
@@ -167,6 +167,6 @@ function isAgreed({ cluster, server }: Place, entries: Entries): boolean {
 }
 
 /** The nodes to which a leader sends: the members of its configuration, and those that it removed. */
-export function toldBy(server: Server): readonly Id[] {
+export function replicationTargets(server: Server): readonly Id[] {
   return [...membersOf(configurationOf(server)), ...server.departing].filter((id) => id !== server.id)
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Fault } from '../sim/harness/fault-schedule.ts'
 import type { RunOptions } from '../sim/harness/run.ts'
-import { plant, buildWithMutant } from '../mutants/inject.ts'
+import { inject, buildWithMutant } from '../mutants/inject.ts'
 import { ACTIONS } from './action.ts'
 import { print } from './print.ts'
 import type * as Sample from './sample.ts'
@@ -23,7 +23,7 @@ function leaving(seed: number): RunOptions {
 }
 
 test('sampled simulation runs conform to the specification and exercise every action', async () => {
-  const { runSeed } = await plant(null)
+  const { runSeed } = await inject(null)
   const { checkSimulation } = await buildWithMutant<typeof Sample>('tests/spec/sample.ts')
   const done = new Map<string, number>()
   let steps = 0

@@ -4,7 +4,7 @@
  */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
-import type { Lent } from './observation.ts'
+import type { SnapshotEnd } from './observation.ts'
 import { configurationOf, membersOf, termAt } from './state.ts'
 import type { InstallSnapshot } from './state.ts'
 
@@ -17,7 +17,7 @@ export const sendSnapshot = action<InstallSnapshot>('InstallSnapshot', {
 })
 
 /** Figure 13, receiver step 6: the entry is here, so all entries before it match the leader's and are committed. */
-export const keepLog = action<Lent>(
+export const keepLog = action<SnapshotEnd>(
   'KeepLog',
   {
     'the entry is in the log, or committed here': ({ server }, { index, lastTerm }) =>
@@ -27,7 +27,7 @@ export const keepLog = action<Lent>(
 )
 
 /** Figure 13, receiver steps 7 and 8. */
-export const installSnapshot = action<Lent>(
+export const installSnapshot = action<SnapshotEnd>(
   'InstallWhole',
   {
     'it goes beyond what is committed here': ({ server }, { index }) => index > server.commitIndex,
@@ -37,7 +37,7 @@ export const installSnapshot = action<Lent>(
 )
 
 /** A state transfer from another tab (I9, not in the paper). The log is then retained or replaced as for InstallSnapshot. */
-export const takeLent = action<Lent>(
+export const acceptStateTransfer = action<SnapshotEnd>(
   'TakeLent',
   {
     'its log does not name it': ({ server }) => !membersOf(configurationOf(server)).includes(server.id),

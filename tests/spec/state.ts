@@ -237,7 +237,7 @@ export function isSameStored(one: Stored, other: Stored): boolean {
 }
 
 /** A key for a message. Messages with the same key are equivalent in the specification. */
-export function printOf(message: Message): string {
+export function messageKey(message: Message): string {
   return `${message.type} ${message.from} ${message.to} ${message.term} ${contentOf(message)}`
 }
 
@@ -255,7 +255,7 @@ function contentOf(message: Message): string {
       return `${sentAt} ${commitIndex} ${success ? result.matchIndex : `no ${result.prevLogIndex} ${result.hintIndex} ${result.hintTerm}`}`
     }
     case 'Farewell':
-      return `${message.nodes.join()} ${message.successors.join()} ${message.append === null ? '' : printOf(message.append)}`
+      return `${message.nodes.join()} ${message.successors.join()} ${message.append === null ? '' : messageKey(message.append)}`
     case 'Propose':
       return message.commands.join()
     case 'InstallSnapshot':

@@ -12,7 +12,7 @@ const CHANGES = [configuration('n1', 'n2'), configuration('n1', 'n2 n3'), config
 export const LOG: Entries = [INITIAL, NOOP, ...CHANGES]
 
 /** n1 is the sole voter and leads term 2, with two committed entries. */
-export function founder(): History {
+export function soleLeader(): History {
   return new History()
     .start('n1', { currentTerm: 1, votedFor: 'n1', log: [INITIAL], commitIndex: 1 })
     .start('n2')
@@ -29,7 +29,7 @@ export function change(history: History, at: number, entry: Entry, sent: readonl
 /** n1 leads term 2 of {n1, n2, n3}. All have stored the six entries and know that they are committed. */
 export function trio(): History {
   const [learner2, learner3, voter2, voter3] = CHANGES as [Entry, Entry, Entry, Entry]
-  const history = founder()
+  const history = soleLeader()
   change(history, 1, learner2).saved('n1', [], { after: { commitIndex: 3 } })
   change(history, 3, learner3).saved('n1', [], { after: { commitIndex: 4 } })
   history.step('n1', { sent: toOthers('0@0', LOG.slice(0, 4), 4) })
@@ -46,7 +46,7 @@ export function trio(): History {
   for (const append of sixth) follow(history, append)
   history.saved('n1', [], { inputs: acksOf(sixth, 5), after: { ...matches(6), commitIndex: 6 }, sent: toOthers('6@2', [], 6) })
   for (const append of toOthers('6@2', [], 6)) {
-    history.hear(append.to, append, { after: { commitIndex: 6 }, sent: [acks(append, 6)] })
+    history.receive(append.to, append, { after: { commitIndex: 6 }, sent: [acks(append, 6)] })
   }
   return history
 }
@@ -60,7 +60,7 @@ function follow(history: History, append: AppendEntries): void {
   const commitIndex = Math.min(append.leaderCommit, append.prevLogIndex + append.entries.length)
   const reply = acks(append, commitIndex)
   const after = { currentTerm: append.term, leader: append.from, commitIndex }
-  history.hear(append.to, append, { after, entries: append.entries, save: true, held: [reply] }).saved(append.to, [reply])
+  history.receive(append.to, append, { after, entries: append.entries, save: true, held: [reply] }).saved(append.to, [reply])
 }
 
 function acksOf(
@@ -104,7 +104,9 @@ export function campaign(history: History, node: string, last = '6@2'): History 
 export function grant(history: History, voter: string, candidate: string, last = '6@2'): History {
   const asked = asks(candidate, voter, 3, last)
   const held = [answers(asked, true)]
-  return history.hear(voter, asked, { after: { currentTerm: 3, votedFor: candidate, leader: null }, save: true, held }).saved(voter, held)
+  return history
+    .receive(voter, asked, { after: { currentTerm: 3, votedFor: candidate, leader: null }, save: true, held })
+    .saved(voter, held)
 }
 
 /**
@@ -116,7 +118,7 @@ export function elected(first: (history: History) => History = (history) => hist
   const history = campaign(restartFirst(first(trio()), log), 'n1', last)
   grant(history, 'n2', 'n1', last)
   const after = { role: 'leader', votes: [], ...matches(0) } as const
-  return history.hear('n1', answers(asks('n1', 'n2', 3, last), true), { after, entries: [entry(3, 'noop')], save: true })
+  return history.receive('n1', answers(asks('n1', 'n2', 3, last), true), { after, entries: [entry(3, 'noop')], save: true })
 }
 
 /** A client of n1 submits an edit, and n1 sends it to both others. */
@@ -128,6 +130,6 @@ export function propose(history: History): History {
 /** n1 proposes the edit, and the node `at` stores it. */
 export function edited(history: History, at: string): History {
   const append = appends('n1', at, 2, '6@2', [EDIT], 6)
-  propose(history).hear(at, append, { entries: [EDIT], save: true, held: [acks(append, 6)] })
+  propose(history).receive(at, append, { entries: [EDIT], save: true, held: [acks(append, 6)] })
   return history.saved(at, [acks(append, 6)])
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { NewsOfOthers } from '../../client/state/activity-feed.ts'
+import { ActivityFeed } from '../../client/state/activity-feed.ts'
 
 test("the activity feed uses the command's text if the item is unknown, and omits an entry without any text", () => {
-  const feed = new NewsOfOthers()
+  const feed = new ActivityFeed()
   const about = { by: null, item: 't0_ben.1', text: null }
   feed.add({ type: 'add', after: null, text: 'Tea' }, about)
   feed.add({ type: 'check', id: 't0_ben.1', done: true }, about)

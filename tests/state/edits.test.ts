@@ -10,7 +10,7 @@ async function open() {
   await machine.clock.pass(3_000)
   const edits = new Edits(client)
   const settledTexts = async () => {
-    const shown = edits.look().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
+    const shown = edits.view().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     await machine.clock.pass(1_000)
     const agreed = client.replica.agreed.view().items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
     expect(agreed).toEqual(shown)
@@ -45,7 +45,7 @@ test('pasting several lines into an item is one undo step', async () => {
   const { edits, seen: settledTexts } = await open()
   edits.add(null, items('Tent', 'Stove'))
   expect(await settledTexts()).toBe('Tent Stove')
-  const [tent] = edits.look().overlay.items
+  const [tent] = edits.view().overlay.items
   edits.paste(tent!.id, saw(tent!), items('✓Milk', '✓Salt', 'Eggs'))
   expect(await settledTexts()).toBe('✓Milk ✓Salt Eggs Stove')
   const [toast] = edits.toasts
@@ -94,12 +94,12 @@ test('splitting a line and joining two lines are one undo step each', async () =
   const { edits, seen: settledTexts } = await open()
   edits.add(null, items('✓Milk and bread', 'Stove'))
   expect(await settledTexts()).toBe('✓Milk and bread Stove')
-  const [milk] = edits.look().overlay.items
+  const [milk] = edits.view().overlay.items
   edits.paste(milk!.id, saw(milk!), items('Milk', '✓and bread'), true)
   expect(await settledTexts()).toBe('✓Milk ✓and bread Stove')
   expect(edits.toasts).toEqual([])
-  const [first, second] = edits.look().overlay.items
-  edits.together([
+  const [first, second] = edits.view().overlay.items
+  edits.submitAsOneStep([
     { type: 'edit', id: first!.id, revision: first!.revision, text: 'Milk, bread' },
     { type: 'delete', id: second!.id },
   ])

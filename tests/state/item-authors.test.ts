@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { People } from '../../client/state/people.ts'
-import { whoDidWhat } from '../../client/state/item-history.ts'
+import { attributionOf } from '../../client/state/item-history.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
@@ -11,7 +11,7 @@ test('attribution lists who changed an item and which items are deleted, and a r
   await machine.clock.pass(3_000)
   const edits = new Edits(client)
   const people = new People()
-  const who = whoDidWhat(client, people)
+  const who = attributionOf(client, people)
   const texts = () => client.replica.agreed.view().items.map(({ text }) => text)
   edits.add(
     null,
@@ -31,7 +31,7 @@ test('attribution lists who changed an item and which items are deleted, and a r
   expect(who.deletedBy(tent!.id)).toBeNull()
 
   expect(who.did(tent!.id)).toEqual([])
-  people.meet([{ ...(await machine.registry.person()), name: 'Ana' }])
+  people.remember([{ ...(await machine.registry.person()), name: 'Ana' }])
   const contributions = () => who.did(tent!.id).map(({ by, did }) => `${by.name} ${did}`)
   expect(contributions()).toEqual(['Ana added'])
   edits.do({ type: 'edit', id: tent!.id, revision: 1, was: 'Tent', text: 'Big tent' }, 'edit')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bringingBack, deletedAt, historyOf } from '../../client/state/item-history.ts'
+import { restoreTextCommands, deletedAt, historyOf } from '../../client/state/item-history.ts'
 import type { ItemHistory, Person } from '../../client/view.ts'
 import { PAST_LEVEL } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
@@ -46,7 +46,11 @@ class HistoryFixture {
 const add = { type: 'add', after: null, text: 'milk' } as const
 
 test("an item's history lists each text with its author, newest first", () => {
-  const fixture = new HistoryFixture().do('ada', add).edit('ben', 'oat milk').do('chi', { type: 'check', id: MILK, done: true }).edit('ada', 'soy')
+  const fixture = new HistoryFixture()
+    .do('ada', add)
+    .edit('ben', 'oat milk')
+    .do('chi', { type: 'check', id: MILK, done: true })
+    .edit('ada', 'soy')
   expect(fixture.told).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
   expect(fixture.history.isWhole).toBe(true)
 })
@@ -73,7 +77,7 @@ test('a history timestamp in the future is capped at the current time', () => {
 test('an earlier text can be restored, also to a deleted item', () => {
   const fixture = new HistoryFixture().do('ada', add).edit('ben', 'oat milk')
   const use = (text: string) => {
-    for (const command of bringingBack(fixture.list.order.find(MILK)!, text)) fixture.do('chi', command)
+    for (const command of restoreTextCommands(fixture.list.order.find(MILK)!, text)) fixture.do('chi', command)
   }
   use('milk')
   expect(fixture.list.view().items.map(({ text }) => text)).toEqual(['milk'])

@@ -5,7 +5,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 test.each([
   ['up', 'linked', false, 'nobody'],
@@ -13,34 +13,37 @@ test.each([
   ['up', 'apart', true, 'networks'],
   ['up', 'impossible', false, 'browser'],
   ['down', 'linked', false, 'server'],
-] as const)('with signaling %s, reach %s and hasMetOlder %s, a tab without a copy waits for the reason %s', async (signaling, reach, hasMetOlder, why) => {
-  const options = new Machine().options('t1')
-  const listen = options.transport.listen.bind(options.transport)
-  options.transport.listen = (listener) => {
-    listen(listener)
-    listener.signaling(signaling)
-  }
-  const client = await ListClient.open(options, () => {})
-  const progress = new JoinProgress({ client, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
-  expect(progress.look(1_000).at).toBe(reach === 'apart' || reach === 'impossible' ? 'waiting' : 'looking')
-  expect(progress.look(5_000).at).toBe(signaling === 'up' ? 'waiting' : 'looking')
-  expect(progress.look(8_000)).toEqual({ at: 'waiting', why })
-  client.leave()
-})
+] as const)(
+  'with signaling %s, reach %s and hasMetOlder %s, a tab without a copy waits for the reason %s',
+  async (signaling, reach, hasMetOlder, why) => {
+    const options = new Machine().options('t1')
+    const listen = options.transport.listen.bind(options.transport)
+    options.transport.listen = (listener) => {
+      listen(listener)
+      listener.signaling(signaling)
+    }
+    const client = await ListClient.open(options, () => {})
+    const progress = new JoinProgress({ client, reach: () => reach, hasMetOlder: () => hasMetOlder }, 0)
+    expect(progress.update(1_000).at).toBe(reach === 'apart' || reach === 'impossible' ? 'waiting' : 'looking')
+    expect(progress.update(5_000).at).toBe(signaling === 'up' ? 'waiting' : 'looking')
+    expect(progress.update(8_000)).toEqual({ at: 'waiting', why })
+    client.leave()
+  },
+)
 
 test('a joining tab stays in the looking stage for as long as a peer link is being set up', async () => {
   const client = await ListClient.open(new Machine().options('t1'), () => {})
   const progress = new JoinProgress({ client, reach: () => 'trying', hasMetOlder: () => false }, 0)
-  expect(progress.look(60_000)).toEqual({ at: 'looking' })
+  expect(progress.update(60_000)).toEqual({ at: 'looking' })
   client.leave()
 })
 
 test.each([300, 5_000])(
   'without a leader, a tab gets the list and the pending edit of a sibling tab that closes %i ms after it opened',
   async (later) => {
-    const fixture = await Scene.open(5)
+    const fixture = await BrowsersFixture.open(5)
     const laptop = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(laptop, add('milk'))
+    await fixture.submit(laptop, add('milk'))
     const first = await fixture.tab(fixture.phone, 'b')
     await fixture.until(() => texts(first).length === 1 && first.status.voters.length === 2)
     fixture.laptop.net.crash('a')
@@ -51,7 +54,7 @@ test.each([300, 5_000])(
     await fixture.pass(later)
     const node = first.host.main!.id
     first.leave()
-    await fixture.until(() => progress.look(fixture.laptop.clock.now()).at === 'here')
+    await fixture.until(() => progress.update(fixture.laptop.clock.now()).at === 'here')
     await fixture.until(() => second.proposals.count === 1 && second.status.hosted.includes(node))
     expect(texts(second)).toEqual(['milk'])
   },

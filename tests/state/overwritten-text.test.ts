@@ -3,7 +3,7 @@
  * until they pick a version.
  */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { ReplacedWords } from '../../client/state/overwritten-text.ts'
+import { OverwrittenTexts } from '../../client/state/overwritten-text.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { Command } from '../../shared/list/commands.ts'
@@ -38,15 +38,15 @@ class Log {
   }
 
   /** The overwritten texts of a page of this person that opens and replays the whole log. */
-  openedBy(person: string): ReplacedWords {
-    const words = new ReplacedWords('room', person, () => false)
-    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.heard(applied))
+  openedBy(person: string): OverwrittenTexts {
+    const words = new OverwrittenTexts('room', person, () => false)
+    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.handleApplied(applied))
     for (const entry of this.#entries) replica.apply(entry)
     return words
   }
 }
 
-const offered = (words: ReplacedWords) => [...words.all.values()].map(({ text, session }) => [text, session])
+const offered = (words: OverwrittenTexts) => [...words.all.values()].map(({ text, session }) => [text, session])
 
 beforeEach(() => {
   const storage = new Map<string, string>()
@@ -118,7 +118,7 @@ describe('overwritten texts', () => {
   test('an overwritten text survives a reload, and replaying the log does not bring back a dropped one', () => {
     const log = new Log([ana, edit(1, 'Tent for six')], [chi, edit(1, 'Big tent')])
     log.openedBy(ANA)
-    expect(offered(new ReplacedWords('room', ANA, () => false))).toEqual([['Tent for six', chi]])
+    expect(offered(new OverwrittenTexts('room', ANA, () => false))).toEqual([['Tent for six', chi]])
     const other = log.openedBy(ANA)
     log.openedBy(ANA).drop(TENT)
     expect(offered(log.openedBy(ANA))).toEqual([])
@@ -130,9 +130,9 @@ describe('overwritten texts', () => {
   test('overwritten texts are read and written in the format of released builds', () => {
     const words = [{ item: TENT, text: 'Tent for six', session: chi }]
     localStorage.setItem('flotilla:replaced:room', JSON.stringify({ index: 3, words, logs: 1 }))
-    const read = new ReplacedWords('room', ANA, () => false)
+    const read = new OverwrittenTexts('room', ANA, () => false)
     expect(offered(read)).toEqual([['Tent for six', chi]])
-    read.moved(2)
+    read.handleClusterSwitch(2)
     expect(JSON.parse(localStorage.getItem('flotilla:replaced:room')!)).toEqual({ index: 2, words, logs: 2 })
   })
 

@@ -35,7 +35,7 @@ test('missed lists people who were last connected between a day and a month ago'
 test('a member that was never connected gets the name reported by the tab that lent the list', () => {
   const people = new People()
   const own = { device: null, votes: true, nodes: [], leads: false }
-  people.look({ own, tabs: [] }, [{ node: 'gone', isHere: false, told: BEN }], CHI, 0)
+  people.update({ own, tabs: [] }, [{ node: 'gone', isHere: false, told: BEN }], CHI, 0)
   expect(people.ofNode('gone').name).toBe('Ben')
 })
 
@@ -44,26 +44,26 @@ describe('People.ofSession', () => {
     const people = new People()
     const session = sessionName(5_000, ownerFor(BEN.id, PAGE))
     expect(people.ofSession(session)).toBeNull()
-    people.meet([CHI, BEN])
+    people.remember([CHI, BEN])
     expect(people.ofSession(session)?.name).toBe('Ben')
     expect(people.ofSession(sessionName(9_000, ownerFor(CHI.id, PAGE)))?.name).toBe('Chi')
-    people.meet([{ ...BEN, name: 'Benno' }])
+    people.remember([{ ...BEN, name: 'Benno' }])
     expect(people.ofSession(session)?.name).toBe('Benno')
   })
 
   test('ofSession returns null for the sessions of older builds', () => {
     const people = new People()
-    people.meet([BEN, CHI, { id: 'f', name: 'Short' }])
+    people.remember([BEN, CHI, { id: 'f', name: 'Short' }])
     expect([PAGE, sessionName(5_000, PAGE)].map((session) => people.ofSession(session))).toEqual([null, null])
   })
 
   test('a recently seen person is still known when the limit of remembered people is exceeded', () => {
     const people = new People()
     const everyone = Array.from({ length: LIMITS.peopleKnown + 1 }, (_, i) => ({ id: `${i}`.padStart(32, '0'), name: `${i}` }))
-    people.meet([BEN, ...everyone.slice(1)])
-    people.meet([BEN])
+    people.remember([BEN, ...everyone.slice(1)])
+    people.remember([BEN])
     expect(people.ofSession(sessionName(0, ownerFor(BEN.id, PAGE)))?.name).toBe('Ben')
-    people.meet(everyone.slice(0, 1))
+    people.remember(everyone.slice(0, 1))
     expect(people.ofSession(sessionName(0, ownerFor(BEN.id, PAGE)))?.name).toBe('Ben')
   })
 })
@@ -85,7 +85,7 @@ describe('flags', () => {
         members = members.length === others.length ? [...others, one] : prng() < 0.5 ? others : [one, ...others]
         const voters = members.map(({ id }) => ({ node: id, isHere: false, told: null }))
         const own = { device: null, votes: true, nodes: [], leads: false }
-        people.look({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
+        people.update({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
         for (const { person } of members) {
           const { name } = people.person(person)
           expect(name, `seed ${seed}, turn ${turn}`).toBe(flagNames.get(person.id) ?? name)
@@ -104,7 +104,7 @@ describe('flags', () => {
       const look = (one: Page, linked: readonly Page[], members: readonly Page[]): void => {
         const own = { device: null, votes: true, nodes: one.nodes, leads: false }
         const configured = members.map(({ id }) => ({ node: id, isHere: id === one.id, told: null }))
-        tabs.get(one)!.look({ own, tabs: linked }, configured, one.person, 0)
+        tabs.get(one)!.update({ own, tabs: linked }, configured, one.person, 0)
       }
       for (let joined = 1; joined <= everyone.length; joined++) {
         const members = everyone.slice(0, joined)
@@ -145,7 +145,7 @@ describe('flags', () => {
     const see = (members: typeof all): ReadonlyMap<string, string> => {
       const voters = members.map(({ id }) => ({ node: id, isHere: false, told: null }))
       const own = { device: null, votes: true, nodes: [], leads: false }
-      people.look({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
+      people.update({ own, tabs: members }, voters, { id: 'f'.repeat(32), name: '' }, 0)
       return new Map(ids.map((id) => [id, people.person({ id, name: '' }).name]))
     }
     const before = see(all)

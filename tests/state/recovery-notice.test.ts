@@ -3,15 +3,15 @@ import { expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 test('G7: a tab that switches clusters reports its own union, but not earlier unions in the log that it replays', async () => {
-  const fixture = await Scene.open()
+  const fixture = await BrowsersFixture.open()
   const reported: string[] = []
   const open = (machine: Machine, tab: string): Promise<ListClient> =>
-    fixture.tab(machine, tab, () => {}, { united: ({ changes }) => void reported.push(`${tab}: ${changes.length}`) })
+    fixture.tab(machine, tab, () => {}, { handleUnion: ({ changes }) => void reported.push(`${tab}: ${changes.length}`) })
   const laptop = await open(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const [phone, tablet] = [await open(fixture.phone, 'b'), await open(new Machine(), 'c')]
   const all = [laptop, phone, tablet]
   const areTogether = (items: number): boolean =>
@@ -21,7 +21,7 @@ test('G7: a tab that switches clusters reports its own union, but not earlier un
     net.cut(['a', 'b', 'c'].filter((other) => other !== tab))
     await fixture.until(() => list.canForceNewCluster)
     await list.forceNewCluster()
-    for (const text of items) await fixture.give(list, add(text))
+    for (const text of items) await fixture.submit(list, add(text))
     net.heal()
     await fixture.until(() => areTogether(texts(list).length))
     // Wait until the tab's new node is a voter.

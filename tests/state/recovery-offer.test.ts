@@ -1,16 +1,16 @@
 /** When the page shows a notice that offers to force a new cluster. */
 import { expect, test } from 'vitest'
 import type { Edits } from '../../client/state/edits.ts'
-import { GoingOnState } from '../../client/state/recovery.ts'
+import { RecoveryState } from '../../client/state/recovery.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene } from '../supervisor/fixture.ts'
+import { BrowsersFixture } from '../supervisor/fixture.ts'
 
 const DAY = 24 * 60 * 60 * 1_000
 
 test('G2: the offer to force a new cluster exists at once, and is due after a day, or at once in a tab without a copy', async () => {
-  const fixture = await Scene.open(10)
+  const fixture = await BrowsersFixture.open(10)
   const laptop = await fixture.tab(fixture.laptop, 'a')
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => phone.status.voters.length === 2)
   fixture.laptop.net.get('a')!.cut(['b'])
@@ -18,7 +18,7 @@ test('G2: the offer to force a new cluster exists at once, and is due after a da
   const offer = (away: number, hasList = true) => {
     const lost = { reach: 'lost', voter: true, lastHere: 0 }
     const seen = { status: phone.status, fleet: { tabs: [lost] }, missing: [lost], unledSince: 0, hasList, agreedAt: 0 }
-    return new GoingOnState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
+    return new RecoveryState(phone, {} as Edits, () => DAY).view({ ...seen, now: DAY, wall: away } as never)?.offer
   }
   expect(offer(0)).toMatchObject({ isDue: false })
   expect(offer(DAY - 1)).toMatchObject({ isDue: false })

@@ -30,7 +30,7 @@ function setUp({ cost = 0, isHidden = false } = {}) {
   /** Requests a render every millisecond for `ms`. */
   const changeContinuously = async (ms: number): Promise<void> => {
     for (let k = 0; k < ms; k++) {
-      scheduler.drawSoon()
+      scheduler.requestRender()
       await clock.pass(1)
       await clock.pass(0) // Run the timers that a render has just scheduled.
     }
@@ -67,11 +67,11 @@ describe('RenderScheduler', () => {
   })
 
   test.each([
-    ['if no render was requested yet', (scheduler: RenderScheduler) => (scheduler.hurry(), scheduler.drawSoon())],
-    ['if a render is already waiting', (scheduler: RenderScheduler) => (scheduler.drawSoon(), scheduler.hurry())],
+    ['if no render was requested yet', (scheduler: RenderScheduler) => (scheduler.skipPause(), scheduler.requestRender())],
+    ['if a render is already waiting', (scheduler: RenderScheduler) => (scheduler.requestRender(), scheduler.skipPause())],
   ])("renders the user's own change in the next frame despite a pause, %s", async (_, action) => {
     const { clock, now, pacer: scheduler, drawn: renders } = setUp({ cost: 20 })
-    scheduler.drawSoon()
+    scheduler.requestRender()
     await clock.pass(FRAME)
     await clock.pass(5)
     expect(renders.length).toBe(1)
@@ -100,9 +100,9 @@ describe('RenderScheduler', () => {
   test("renders the user's own change in the next frame even during an election", async () => {
     const { clock, pacer: scheduler, drawn: renders, state } = setUp()
     state.isElecting = true
-    scheduler.drawSoon()
+    scheduler.requestRender()
     await clock.pass(1)
-    scheduler.hurry()
+    scheduler.skipPause()
     await clock.pass(FRAME)
     expect(renders.length).toBe(1)
   })

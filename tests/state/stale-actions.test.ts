@@ -4,11 +4,11 @@ import { Edits } from '../../client/state/edits.ts'
 import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
-import { Scene } from '../supervisor/fixture.ts'
+import { BrowsersFixture } from '../supervisor/fixture.ts'
 
 /** `level` is the highest level that the laptop's build supports. A text that begins with ✓ is a done item. */
 async function open(level: number, ...texts: readonly string[]) {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const replication = { ...REPLICA, eagerLevel: level, levels: { min: 1, max: level } }
   const opening = ListClient.open({ ...fixture.options(fixture.laptop, 'a'), replication, isSeen: () => true }, () => {})
   await fixture.pass(50)
@@ -21,7 +21,7 @@ async function open(level: number, ...texts: readonly string[]) {
   )
   let away: Edits | null = null
   const openPhone = async (tab: string): Promise<ListClient> => {
-    const list = await fixture.tab(fixture.phone, tab, () => {}, { settled: (command, result) => away?.settled(command, result) })
+    const list = await fixture.tab(fixture.phone, tab, () => {}, { handleResult: (command, result) => away?.handleResult(command, result) })
     away = new Edits(list)
     return list
   }
@@ -38,7 +38,7 @@ async function open(level: number, ...texts: readonly string[]) {
   }
   await fixture.until(() => phone.status.voters.length === 2)
   await settle()
-  const item = (edits: Edits, text: string) => edits.look().overlay.items.find((one) => one.text === text)!
+  const item = (edits: Edits, text: string) => edits.view().overlay.items.find((one) => one.text === text)!
   const saw = (edits: Edits, text: string) => ({ revision: item(edits, text).revision, was: text })
   const link = fixture.laptop.net.get('b')!
   return {

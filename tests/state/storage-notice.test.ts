@@ -1,13 +1,13 @@
 /** The notices about storage, cloned profiles and names. */
 import { expect, test, vi } from 'vitest'
-import { noticesOf, setTold, type NoticeScene } from '../../client/state/notices.ts'
+import { noticesOf, storeDismissal, type NoticeInput } from '../../client/state/notices.ts'
 import type { Person, Tab } from '../../client/view.ts'
-import { lookOf } from '../../client/ui/list/notices.ts'
+import { appearanceOf } from '../../client/ui/list/notices.ts'
 import type { ShownNotice } from '../../client/ui/list/notices.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Machine } from '../supervisor/machine.ts'
 
-const inputOf = (client: ListClient): NoticeScene => ({
+const inputOf = (client: ListClient): NoticeInput => ({
   client,
   status: client.status,
   fleet: { tabs: [], inTouch: 1, leader: null, sending: 0, mood: 'alone' },
@@ -43,12 +43,15 @@ test('K3: a page that stopped because its profile was cloned offers a reload, wh
   await machine.clock.pass(100)
   const [stopped] = noticesOf(inputOf(client))
   expect(stopped).toEqual({ is: 'stopped', lend: false, mends: true })
-  expect(lookOf(stopped as ShownNotice).acts).toEqual(['save', 'reload'])
+  expect(appearanceOf(stopped as ShownNotice).acts).toEqual(['save', 'reload'])
 })
 
 test("a list's creator is asked for a name only once another person connects", async () => {
   const dismissed = new Set<string>()
-  vi.stubGlobal('localStorage', { getItem: (key: string) => (dismissed.has(key) ? 'yes' : null), setItem: (key: string) => dismissed.add(key) })
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => (dismissed.has(key) ? 'yes' : null),
+    setItem: (key: string) => dismissed.add(key),
+  })
   const client = await ListClient.open((await Machine.withList(5)).options('t1'), () => {})
   const [slate, ben] = ['slate', 'ben'].map((name) => ({ id: name, name, flag: { hue: 'slate', pattern: 'bars' } }) as const)
   const fixture = inputOf(client)
@@ -60,7 +63,7 @@ test("a list's creator is asked for a name only once another person connects", a
   expect(asked([slate!, ben!])).toEqual([{ is: 'opened', me: slate, by: ben }])
   expect(asked([slate!, ben!], slate, 'server'), 'a server that keeps the list').toEqual([])
   expect(asked([slate!, ben!], null)).toEqual([])
-  setTold('opened')
+  storeDismissal('opened')
   expect(asked([slate!, ben!])).toEqual([])
   client.leave()
   vi.unstubAllGlobals()

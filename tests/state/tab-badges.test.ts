@@ -1,6 +1,6 @@
 /** The badges of one person's tabs are the same in every tab, and stable over time. */
 import { expect, test } from 'vitest'
-import { fleetOf } from '../../client/state/cluster-view.ts'
+import { clusterViewOf } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
 import { Log } from '../../shared/raft/log.ts'
 import type { Configuration, Entry } from '../../shared/raft/types.ts'
@@ -39,7 +39,7 @@ function pageOf(id: string) {
     }
     const status = { tab: id, id, leader: null, voters: [], learners: [], hosted: [id] }
     const open = { client: { host }, faults: null, wayTo: () => 'straight', obstacle: () => null }
-    const { tabs } = fleetOf(open as never, status as never, people, personOf(id))
+    const { tabs } = clusterViewOf(open as never, status as never, people, personOf(id))
     return {
       numbers: Object.fromEntries(tabs.map((tab) => [tab.id, tab.boat!.number])),
       hues: tabs.map(({ boat, person }) => (boat!.hue === person.flag.hue ? 'of the flag' : boat!.hue)),

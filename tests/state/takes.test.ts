@@ -15,7 +15,7 @@ async function fixture() {
   const applied: AppliedCommand[] = []
   let takes: Takes | null = null
   const client: ListClient = await ListClient.open(machine.options('t1'), () => {}, {
-    settled: (command, result) => takes?.settled(command, result),
+    handleResult: (command, result) => takes?.handleResult(command, result),
     applied: (one) => applied.push(one),
   })
   const edits = new Edits(client)
@@ -61,7 +61,7 @@ test('a toast reports a give-back only to a user who lost the race for that item
     await machine.clock.pass(500)
     void client.submit(packCommand({ type: 'take', id: item, taken: false, from: holder()!.take }))
     await machine.clock.pass(500)
-    takes.heard(applied.at(-1)!)
+    takes.handleApplied(applied.at(-1)!)
     expect(edits.toasts).toMatchObject(isWanted ? [{ is: 'given-back', by: BEN, text: 'Tent' }] : [])
   }
 })
@@ -85,6 +85,6 @@ test('a toast confirms a take that needed two seconds to be agreed', async () =>
   await machine.clock.pass(500)
   expect(edits.toasts).toEqual([])
   const result = { ok: true, id: item, revision: 1, overwrote: false } as const
-  takes.settled({ bytes: command!.bytes, since: machine.clock.wall() - 2_000 }, result)
+  takes.handleResult({ bytes: command!.bytes, since: machine.clock.wall() - 2_000 }, result)
   expect(edits.toasts).toMatchObject([{ is: 'taken', text: 'Tent' }])
 })

@@ -16,7 +16,7 @@ async function open(...texts: readonly string[]) {
   )
   await machine.clock.pass(500)
   const shown = () => edits.toasts.map((toast) => (toast.is === 'deleted' ? toast.text : toast.is))
-  const idOf = (text: string) => edits.look().overlay.items.find((item) => item.text === text)!.id
+  const idOf = (text: string) => edits.view().overlay.items.find((item) => item.text === text)!.id
   return { machine, client, edits, shown, idOf }
 }
 
@@ -50,8 +50,8 @@ test('a deleted or nothing-to-undo toast disappears when it is no longer true', 
 
 test('Delete done and Untick all are one undo step each', async () => {
   const { edits, shown } = await open('Milk', 'Bread', 'Eggs', 'Rice')
-  const items = () => edits.look().overlay.items.map(({ text, done }) => (done ? `✓${text}` : text))
-  for (const { id, text } of edits.look().overlay.items) if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')
+  const items = () => edits.view().overlay.items.map(({ text, done }) => (done ? `✓${text}` : text))
+  for (const { id, text } of edits.view().overlay.items) if (text !== 'Eggs') edits.do({ type: 'check', id, done: true }, 'check')
   edits.allDone('delete-done')
   expect(items()).toEqual(['Eggs'])
   expect(shown()).toEqual(['deleted-done'])

@@ -15,16 +15,16 @@ const LINES = ['✓A', '✓B', 'open', '✓C', '✓D', '✓E', 'last', '✓F']
 async function open() {
   const machine = await Machine.withList()
   const edit: { settled?: Edits['handleResult'] } = {}
-  const client = await ListClient.open(machine.options('t1'), () => {}, { settled: (...settled) => edit.settled?.(...settled) })
+  const client = await ListClient.open(machine.options('t1'), () => {}, { handleResult: (...settled) => edit.settled?.(...settled) })
   await machine.clock.pass(3_000)
   const edits = new Edits(client)
-  edit.settled = (...settled) => edits.settled(...settled)
+  edit.settled = (...settled) => edits.handleResult(...settled)
   const add = (...texts: readonly string[]) =>
     edits.add(
       null,
       texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') })),
     )
-  const shown = () => edits.look().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
+  const shown = () => edits.view().overlay.items.map(({ text, done }) => `${done ? '✓' : ''}${text}`)
   const settledTexts = async () => {
     const before = shown()
     await machine.clock.pass(1_000)
@@ -61,9 +61,9 @@ test('redo brings back more added items than there are tombstones', async () => 
 test('earlier edits and moves can be undone and redone after their item was re-added under a new id', async () => {
   const { edits, add, seen: settledTexts } = await open()
   add(...LINES)
-  const { id, revision, text: was } = edits.look().overlay.items[0]!
+  const { id, revision, text: was } = edits.view().overlay.items[0]!
   edits.do({ type: 'edit', id, revision, was, text: 'Work' }, 'edit')
-  edits.do({ type: 'move', id, after: edits.look().overlay.items[1]!.id }, 'move')
+  edits.do({ type: 'move', id, after: edits.view().overlay.items[1]!.id }, 'move')
   edits.allDone('delete-done')
   expect(await settledTexts()).toEqual(['open', 'last'])
   const steps = [['✓B', '✓Work', ...LINES.slice(2)], ['✓Work', ...LINES.slice(1)], LINES, []]
@@ -81,10 +81,10 @@ test("an undo that is refused because the tombstone was evicted offers the item'
   const { edits, client, machine, add, seen: settledTexts } = await open()
   add('Tent', '✓Milk', 'Stove', 'Kite', 'Oars')
   await settledTexts()
-  const [, milk, ...others] = edits.look().overlay.items
+  const [, milk, ...others] = edits.view().overlay.items
   edits.delete(milk!.id)
   await settledTexts()
-  const before = edits.look()
+  const before = edits.view()
   for (const { id } of others) void client.submit(packCommand({ type: 'delete', id }))
   // This page learns of the other deletions only after its undo.
   const spy = vi.spyOn(edits, 'view').mockReturnValue(before)

@@ -1,7 +1,7 @@
 /** How long a tab waits before it looks for orphans, and when this is urgent. */
 import { expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
-import { patienceOf, AdoptionTimer } from '../../shared/supervisor/adoption.ts'
+import { adoptionDelay, AdoptionTimer } from '../../shared/supervisor/adoption.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { draw, member } from '../support/cluster.ts'
 
@@ -69,4 +69,4 @@ test.each<[string, Tab, number, number]>([
   ['there is no configuration and a peer hosts a node', { voting: [], peers: [[], ['n1']] }, 0, 5_000],
   ['there is no node and a peer hosts one', { voting: null, peers: [['n1']] }, 0, 5_000],
   ['there is no configuration and no peer hosts a node', { voting: [], peers: [[]] }, 0, 500],
-])('K2: chooses the adoption delay when %s', (_, tab, age, delay) => expect(patienceOf(hostOf(tab), age)).toBe(delay))
+])('K2: chooses the adoption delay when %s', (_, tab, age, delay) => expect(adoptionDelay(hostOf(tab), age)).toBe(delay))

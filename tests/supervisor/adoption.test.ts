@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { neededBy } from '../../shared/supervisor/orphans.ts'
-import { AdoptionTimer, candidates, isAllHere, nodesToAdopt, type AdoptionScene } from '../../shared/supervisor/adoption.ts'
+import { AdoptionTimer, candidates, isAllHere, nodesToAdopt, type AdoptionInput } from '../../shared/supervisor/adoption.ts'
 import { draw, member } from '../support/cluster.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { NodeRecord } from '../../shared/supervisor/ports.ts'
@@ -19,7 +19,7 @@ const voters = (...nodes: string[]): Configuration => ({
   voters: nodes.map((node) => ({ node, machine: node.startsWith('far') ? 'far' : 'here', levels: { min: 1, max: 1 }, votes: true })),
   learners: [],
 })
-const adopt = (fixture: Partial<AdoptionScene>): readonly string[] =>
+const adopt = (fixture: Partial<AdoptionInput>): readonly string[] =>
   nodesToAdopt({
     configuration: voters(),
     hosted: [],

@@ -13,7 +13,7 @@ class Fixture {
   readonly machine = new MemoryMachine(new MemoryClock())
   readonly waitedFor: string[] = []
   readonly died: string[] = []
-  readonly deaths: ClosedTabWatcher
+  readonly watcher: ClosedTabWatcher
 
   constructor() {
     const locks = this.machine.open()
@@ -22,7 +22,7 @@ class Fixture {
       this.waitedFor.push(name)
       return whenFree(name, callback)
     }
-    this.deaths = new ClosedTabWatcher(locks, (tab) => this.died.push(tab))
+    this.watcher = new ClosedTabWatcher(locks, (tab) => this.died.push(tab))
   }
 
   async tab(name: string): Promise<MemoryLocks> {
@@ -41,9 +41,9 @@ class Fixture {
 test('K6: watching a tab repeatedly waits for its lock once, and reports its closing once', async () => {
   const fixture = new Fixture()
   const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
-  fixture.deaths.watch(['a'], 0)
-  fixture.deaths.watch(['a', 'b'], 0)
-  fixture.deaths.watch(['a', 'b'], 0)
+  fixture.watcher.watch(['a'], 0)
+  fixture.watcher.watch(['a', 'b'], 0)
+  fixture.watcher.watch(['a', 'b'], 0)
   expect(fixture.waitedFor).toEqual([tabLock('a'), tabLock('b')])
   expect(await fixture.die(b, a)).toEqual(['b', 'a'])
 })
@@ -51,19 +51,19 @@ test('K6: watching a tab repeatedly waits for its lock once, and reports its clo
 test('K6: a tab dropped from the watch list is not reported, but is again after it is added back', async () => {
   const fixture = new Fixture()
   const [a, b] = [await fixture.tab('a'), await fixture.tab('b')]
-  fixture.deaths.watch(['a', 'b'], 0)
-  fixture.deaths.watch(['b'], 0)
+  fixture.watcher.watch(['a', 'b'], 0)
+  fixture.watcher.watch(['b'], 0)
   expect(await fixture.die(a)).toEqual([])
-  fixture.deaths.watch([], 0)
-  fixture.deaths.watch(['b'], 0)
+  fixture.watcher.watch([], 0)
+  fixture.watcher.watch(['b'], 0)
   expect(await fixture.die(b)).toEqual(['b'])
 })
 
 test('K6: a watcher reports nothing after end()', async () => {
   const fixture = new Fixture()
   const a = await fixture.tab('a')
-  fixture.deaths.watch(['a'], 0)
-  fixture.deaths.end()
+  fixture.watcher.watch(['a'], 0)
+  fixture.watcher.end()
   expect(await fixture.die(a)).toEqual([])
 })
 

@@ -2,15 +2,15 @@
 import { expect, test } from 'vitest'
 import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
-import { Scene, texts } from './fixture.ts'
+import { BrowsersFixture, texts } from './fixture.ts'
 
 test('S11: an edit agreed just before a crash is shown after the restart, even without a leader', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   const phone = await fixture.tab(fixture.phone, 'b')
   await fixture.until(() => phone.status.voters.length === 2)
   await fixture.pass(2_000)
-  await fixture.give(laptop, add('milk'))
+  await fixture.submit(laptop, add('milk'))
   await fixture.until(() => texts(phone).join() === 'milk')
   await fixture.pass(100)
 

@@ -11,7 +11,7 @@ import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
 
-export class Scene {
+export class BrowsersFixture {
   readonly laptop: Machine
   readonly phone = new Machine()
 
@@ -20,8 +20,8 @@ export class Scene {
   }
 
   /** `latency`: the delay of each message, in milliseconds. */
-  static async open(latency = 0): Promise<Scene> {
-    return new Scene(await Machine.withList(latency))
+  static async open(latency = 0): Promise<BrowsersFixture> {
+    return new BrowsersFixture(await Machine.withList(latency))
   }
 
   options(machine: Machine, tab: string): SupervisorOptions {
@@ -40,7 +40,7 @@ export class Scene {
   /** Opens a tab on the laptop and one on the phone, and waits until both vote and have one item. */
   async twoVoters(): Promise<{ readonly laptop: ListClient; readonly phone: ListClient }> {
     const laptop = await this.tab(this.laptop, 'a')
-    await this.give(laptop, add('milk'))
+    await this.submit(laptop, add('milk'))
     const phone = await this.tab(this.phone, 'b')
     await this.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
     return { laptop, phone }
@@ -59,7 +59,7 @@ export class Scene {
     return conflictsIn([...storage.nodes.values()])
   }
 
-  async give(list: ListClient, command: Command): Promise<CommandResult> {
+  async submit(list: ListClient, command: Command): Promise<CommandResult> {
     const results: CommandResult[] = []
     void list.submit(packCommand(command)).then((result) => results.push(result))
     await this.until(() => results.length > 0)

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { add } from './replicas.ts'
-import { Scene, texts } from './fixture.ts'
+import { BrowsersFixture, texts } from './fixture.ts'
 
 interface Frozen {
   readonly laptop: ListClient
@@ -12,7 +12,7 @@ interface Frozen {
   readonly close: () => void
 }
 
-async function withFrozenTab(fixture: Scene): Promise<Frozen> {
+async function withFrozenTab(fixture: BrowsersFixture): Promise<Frozen> {
   const { laptop, phone } = await fixture.twoVoters()
   const node = phone.host.main!.id
   // Cut the link before the farewell, because a frozen tab sends none.
@@ -25,7 +25,7 @@ async function withFrozenTab(fixture: Scene): Promise<Frozen> {
 }
 
 test('K1, A2: an adopted node with a log replaces an empty main node, and receives new edits', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const { laptop, node, close } = await withFrozenTab(fixture)
   // Empty nodes, created by pages that opened while the frozen tab hosted the list.
   await fixture.phone.newcomer('one')
@@ -37,12 +37,12 @@ test('K1, A2: an adopted node with a log replaces an empty main node, and receiv
   close()
   await fixture.until(() => phone.status.hosted[0] === node)
   fixture.laptop.net.get('a')!.heal()
-  await fixture.give(laptop, add('tea'))
+  await fixture.submit(laptop, add('tea'))
   await fixture.until(() => texts(phone).length === 2)
 })
 
 test('K2: a node whose record names no cluster is not run next to a node of another cluster', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const { laptop, node, close } = await withFrozenTab(fixture)
   const { cluster: _cluster, epoch: _epoch, ...record } = fixture.phone.storage.nodes.get(node)!
   fixture.phone.storage.nodes.set(node, { ...record, lastTerm: 9 })

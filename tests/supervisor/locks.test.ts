@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { MemoryDisk } from '../../shared/adapters/memory-storage.ts'
 import type { Transition } from '../../shared/host/transition.ts'
-import { found } from '../../shared/list-client/create-list.ts'
+import { createListNode } from '../../shared/list-client/create-list.ts'
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { LIMITS } from '../../shared/limits.ts'
@@ -205,14 +205,14 @@ test('T6: a tab notifies its nodes of a suspension after its clock jumps', async
 })
 
 test('K4: the first node of a new list starts in term 1, having voted for itself', async () => {
-  const created = await found(new MemoryDisk(), IDENTITY, 'Camping', 'session')
+  const created = await createListNode(new MemoryDisk(), IDENTITY, 'Camping', 'session')
   expect(created).toMatchObject({ ok: true, value: { saved: { term: 1, votedFor: 'a', commitIndex: 3 } } })
 })
 
 test('K4: creating a list fails if the disk is too full for the first record', async () => {
   const [disk, full] = [new MemoryDisk(), { type: 'full' } as const]
   disk.create = () => Promise.resolve({ ok: false, error: full })
-  expect(await found(disk, IDENTITY, 'Camping', 'session')).toEqual({ ok: false, error: full })
+  expect(await createListNode(disk, IDENTITY, 'Camping', 'session')).toEqual({ ok: false, error: full })
 })
 
 test('K5: a lock that is granted after releaseAll() is released at once', async () => {

@@ -1,8 +1,8 @@
 /** An in-memory browser profile for tests: storage, locks, clock and network, and the options for tabs that open its list. */
 import { MemoryDisk, MemoryOutbox, MemoryRegistry, MemoryStorage } from '../../shared/adapters/memory-storage.ts'
 import type { Millis, NodeId } from '../../shared/host/ports.ts'
-import { mint } from '../../shared/host/node-start.ts'
-import { found } from '../../shared/list-client/create-list.ts'
+import { createEmptyNode } from '../../shared/host/node-start.ts'
+import { createListNode } from '../../shared/list-client/create-list.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
@@ -35,7 +35,12 @@ export class Machine {
   static async withList(latency: Millis | null = null): Promise<Machine> {
     const machine = new Machine(latency)
     const id = await machine.registry.machine()
-    const created = await found(machine.disk, { node: 'founder', machine: id, cluster: CLUSTER, nonce: 'n', at: 0 }, 'Camping', 'first')
+    const created = await createListNode(
+      machine.disk,
+      { node: 'founder', machine: id, cluster: CLUSTER, nonce: 'n', at: 0 },
+      'Camping',
+      'first',
+    )
     if (created.ok) created.value.journal.close()
     await machine.registry.putNode({ node: 'founder', room: ROOM, lastTerm: 1, lastIndex: 3, incarnation: 1, retired: false })
     return machine
@@ -43,7 +48,7 @@ export class Machine {
 
   /** Stores a node with an empty log. */
   async newcomer(node: NodeId, cluster = CLUSTER): Promise<void> {
-    const created = await mint(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
+    const created = await createEmptyNode(this.disk, { node, machine: await this.registry.machine(), cluster, nonce: 'n', at: 0 })
     if (created.ok) created.value.journal.close()
     await this.registry.putNode({ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false })
   }

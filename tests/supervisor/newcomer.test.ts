@@ -4,19 +4,19 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine } from './machine.ts'
 import { add } from './replicas.ts'
-import { Scene, texts } from './fixture.ts'
+import { BrowsersFixture, texts } from './fixture.ts'
 
 interface Setup {
-  readonly fixture: Scene
+  readonly fixture: BrowsersFixture
   readonly laptop: ListClient
   readonly phone: ListClient
 }
 
 /** Two machines vote. The phone is cut off from the laptop, which is the leader. */
-async function leaderlessPhone(fixture?: Scene): Promise<Setup> {
-  const all = fixture ?? (await Scene.open(5))
+async function leaderlessPhone(fixture?: BrowsersFixture): Promise<Setup> {
+  const all = fixture ?? (await BrowsersFixture.open(5))
   const laptop = await all.tab(all.laptop, 'a')
-  await all.give(laptop, add('milk'))
+  await all.submit(laptop, add('milk'))
   const phone = await all.tab(all.phone, 'b')
   await all.until(() => texts(phone).length === 1 && phone.status.voters.length === 2)
   all.laptop.net.get('a')!.cut(['b', 'b2', 'c', 'c2', 'd', 'g'])
@@ -58,7 +58,7 @@ test('I9: a newcomer fetches the list from a leaderless member, passes it on and
 })
 
 test('I9, I2: a newcomer is admitted although the log was compacted past its copy', async () => {
-  const fixture = await Scene.open(5)
+  const fixture = await BrowsersFixture.open(5)
   const options = fixture.options.bind(fixture)
   fixture.options = (machine, tab) => {
     const given = options(machine, tab)
@@ -73,7 +73,7 @@ test('I9, I2: a newcomer is admitted although the log was compacted past its cop
   await fixture.pass(300)
   first.leave()
   // The laptop keeps committing alone (A7).
-  for (let k = 0; k < 60; k++) await fixture.give(laptop, add(`more ${k}`))
+  for (let k = 0; k < 60; k++) await fixture.submit(laptop, add(`more ${k}`))
   expect(laptop.host.main!.log.base.index).toBeGreaterThan(log.lastIndex)
   fixture.laptop.net.get('a')!.heal()
   const again = await fixture.tab(tablet, 'c2')
@@ -100,8 +100,8 @@ test('G4, G6: two newcomers each force a cluster, merge them, and later rejoin t
   await fixture.until(() => c.canForceNewCluster && d.canForceNewCluster)
   await Promise.all([c.forceNewCluster(), d.forceNewCluster()])
   await fixture.until(() => c.host.cluster === d.host.cluster && [c, d].every(({ status }) => status.leader !== null))
-  await fixture.give(c, add('tea'))
-  await fixture.give(laptop, add('salt'))
+  await fixture.submit(c, add('tea'))
+  await fixture.submit(laptop, add('salt'))
   fixture.laptop.net.get('a')!.heal()
   const back = await fixture.tab(fixture.phone, 'b2')
   const all = [laptop, back, c, d]
@@ -115,9 +115,9 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
    * newcomer fetches its state.
    */
   async function abandonedCluster() {
-    const fixture = await Scene.open(5)
+    const fixture = await BrowsersFixture.open(5)
     const a = await fixture.tab(fixture.laptop, 'a')
-    await fixture.give(a, add('milk'))
+    await fixture.submit(a, add('milk'))
     const b = await fixture.tab(fixture.phone, 'b')
     const forced = await fixture.tab(new Machine(), 'c')
     await fixture.until(() => forced.status.voters.length === 3 && [forced, b].every((one) => texts(one).length === 1))
@@ -125,10 +125,10 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
     net.get('c')!.cut(['a', 'b', 'b2', 'n'])
     await fixture.until(() => forced.canForceNewCluster)
     const milk = a.replica.agreed.view().items[0]!.id
-    await fixture.give(a, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
+    await fixture.submit(a, { type: 'edit', id: milk, revision: 1, text: 'soy milk' })
     await fixture.until(() => texts(b).join() === 'soy milk')
     await forced.forceNewCluster()
-    await fixture.give(forced, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
+    await fixture.submit(forced, { type: 'edit', id: milk, revision: 1, text: 'oat milk' })
     net.crash('a')
     a.leave()
     b.leave()

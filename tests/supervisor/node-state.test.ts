@@ -1,7 +1,7 @@
 /** Node states derived from the registry records of several builds, and the choice of which cluster to open. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { latest, nodesThatAre, stateOf } from '../../shared/supervisor/node-state.ts'
+import { latestCluster, nodesInState, stateOf } from '../../shared/supervisor/node-state.ts'
 import type { NodeRecord } from '../../shared/supervisor/ports.ts'
 
 const record = (node: string, more: Partial<NodeRecord> = {}): NodeRecord => ({
@@ -40,14 +40,14 @@ test('ARCHITECTURE.md documents every node state', () => {
 
 test('filters registry records by node state', () => {
   const nodes = [record('here', { cluster: 'a' }), record('old'), record('there', { cluster: 'b' }), record('dead', { retired: true })]
-  expect(nodesThatAre(['usable', 'left'], nodes, 'a').map(({ node }) => node)).toEqual(['here', 'there'])
+  expect(nodesInState(['usable', 'left'], nodes, 'a').map(({ node }) => node)).toEqual(['here', 'there'])
 })
 
 describe('the cluster to open', () => {
   test('no cluster is selected when all usable nodes are in the same one', () => {
-    expect(latest([])).toEqual({ cluster: undefined, epoch: 0 })
-    expect(latest([record('n1', {})])).toEqual({ cluster: undefined, epoch: 0 })
-    expect(latest([record('n1', { cluster: 'a', epoch: 2 }), record('n2', { cluster: 'a', epoch: 3 })])).toEqual({
+    expect(latestCluster([])).toEqual({ cluster: undefined, epoch: 0 })
+    expect(latestCluster([record('n1', {})])).toEqual({ cluster: undefined, epoch: 0 })
+    expect(latestCluster([record('n1', { cluster: 'a', epoch: 2 }), record('n2', { cluster: 'a', epoch: 3 })])).toEqual({
       cluster: undefined,
       epoch: 3,
     })
@@ -55,13 +55,13 @@ describe('the cluster to open', () => {
 
   test('the cluster with the highest epoch is opened, regardless of its id and log length', () => {
     const old = record('n1', { cluster: 'a', epoch: 1, lastIndex: 900 })
-    expect(latest([old, record('n2', { cluster: 'b', epoch: 2 })])).toEqual({ cluster: 'b', epoch: 2 })
-    expect(latest([old, record('n2', { cluster: 'b', epoch: 2, retired: true })])).toEqual({ cluster: undefined, epoch: 1 })
+    expect(latestCluster([old, record('n2', { cluster: 'b', epoch: 2 })])).toEqual({ cluster: 'b', epoch: 2 })
+    expect(latestCluster([old, record('n2', { cluster: 'b', epoch: 2, retired: true })])).toEqual({ cluster: undefined, epoch: 1 })
   })
 
   test('the newest cluster is opened even if an older build left a node without a cluster in the first one', () => {
     const newer = record('n2', { cluster: 'b', epoch: 1 })
-    expect(latest([record('n1', { lastTerm: 9, lastIndex: 900 }), newer])).toEqual({ cluster: 'b', epoch: 1 })
-    expect(latest([record('n1', {}), { ...newer, epoch: 0 }])).toEqual({ cluster: undefined, epoch: 0 })
+    expect(latestCluster([record('n1', { lastTerm: 9, lastIndex: 900 }), newer])).toEqual({ cluster: 'b', epoch: 1 })
+    expect(latestCluster([record('n1', {}), { ...newer, epoch: 0 }])).toEqual({ cluster: undefined, epoch: 0 })
   })
 })

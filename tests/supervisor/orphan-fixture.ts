@@ -15,7 +15,7 @@ const member = (node: string): Member => ({
 })
 export const voting = (...nodes: readonly string[]): Configuration => ({ voters: nodes.map(member), learners: [] })
 
-export class Scene {
+export class OrphanFixture {
   readonly machine = new Machine()
   readonly options = this.machine.options('t1')
   readonly held = new HeldLocks(this.options.locks)
@@ -64,11 +64,11 @@ export class Scene {
 
   async open(): Promise<string> {
     const { first, more } = await this.orphans.openAtStart(HERE, await this.machine.registry.nodes(ROOM))
-    return more === null ? inWords(first) : `${inWords(first)}, then ${inWords(await more())}`
+    return more === null ? describeOpened(first) : `${describeOpened(first)}, then ${describeOpened(await more())}`
   }
 }
 
-export function inWords({ alive, trouble: failure }: OpenedOrphans): string {
+export function describeOpened({ nodes: alive, failure }: OpenedOrphans): string {
   const nodes = alive.map(({ saved }) => saved.node).join(' ')
   return failure === null ? nodes : `${nodes} | ${failure.why}`
 }
@@ -76,8 +76,8 @@ export function inWords({ alive, trouble: failure }: OpenedOrphans): string {
 export const grown = [voting('a'), voting('a', 'b'), voting('a', 'b', 'c')]
 
 /** Three stored voters of this machine. This tab hosted `a` before. */
-export async function three(): Promise<Scene> {
-  const fixture = new Scene()
+export async function threeVoters(): Promise<OrphanFixture> {
+  const fixture = new OrphanFixture()
   await fixture.store('a', 4, ...grown)
   await fixture.store('b', 5, ...grown)
   await fixture.store('c', 6, ...grown)

@@ -6,31 +6,31 @@ import { Orphans } from '../../shared/supervisor/orphans.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { Machine, ROOM } from './machine.ts'
-import { grown, HERE, inWords, Scene, three, voting } from './orphan-fixture.ts'
+import { grown, HERE, describeOpened, OrphanFixture, threeVoters, voting } from './orphan-fixture.ts'
 
 describe('K2: opening orphans at start', () => {
   test('opens as many nodes as a majority needs, newest log first, when all voters are on this machine', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     expect(await fixture.open()).toBe('c a')
     expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, false, true])
   })
 
   test('returns the first node before opening the others when none of them is known to be newer', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     expect(await fixture.open()).toBe('a, then b')
     expect(['a', 'b', 'c'].map((node) => fixture.held.has(`node:${node}`))).toEqual([true, true, false])
   })
 
   test('does not wait for a retired node, however new its log is', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     await fixture.machine.registry.putNode({ node: 'old', room: ROOM, lastTerm: 9, lastIndex: 9, incarnation: 1, retired: true })
     expect(await fixture.open()).toBe('a, then b')
   })
 
   test('reports a node that cannot be opened, even if another can be opened after it', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     const five = voting('a', 'b', 'c', 'd', 'e')
     await Promise.all(['a', 'b', 'c'].map((node, k) => fixture.store(node, 4 + k, five)))
     fixture.machine.remembered = 'a'
@@ -39,15 +39,15 @@ describe('K2: opening orphans at start', () => {
   })
 
   test('opens only one node when another machine votes, or when other tabs complete the majority', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'b', 'far'))
     await fixture.store('b', 5, voting('a', 'b', 'far'))
     expect(await fixture.open()).toBe('b')
-    expect(await (await (await three()).hostElsewhere('b')).open()).toBe('a')
+    expect(await (await (await threeVoters()).hostElsewhere('b')).open()).toBe('a')
   })
 
   test('opens only one node when its log has no configuration yet', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('z', 1)
     await fixture.store('a', 4, ...grown)
     fixture.machine.remembered = 'z'
@@ -55,7 +55,7 @@ describe('K2: opening orphans at start', () => {
   })
 
   test('orders opened nodes by their actual logs, not by their registry records', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, ...grown)
     await fixture.store('b', 0)
     await fixture.remember('b', 9)
@@ -64,7 +64,7 @@ describe('K2: opening orphans at start', () => {
   })
 
   test('reports and retires a damaged node that is opened after the first', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     fixture.damage('c')
     expect(await fixture.open()).toBe('a | damaged')
     expect(await fixture.stored()).toEqual(['a', 'b', 'c retired'])
@@ -73,19 +73,19 @@ describe('K2: opening orphans at start', () => {
 })
 
 describe('K2: a page that opens with orphans', () => {
-  async function opened(fixture: Scene): Promise<ListClient> {
+  async function opened(fixture: OrphanFixture): Promise<ListClient> {
     fixture.machine.registry.machine = () => Promise.resolve(HERE)
     return ListClient.open(fixture.options, () => {})
   }
 
   test('a page hosts the nodes that a majority needs, and remembers the one with the newest log', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     expect((await opened(fixture)).status.hosted).toEqual(['c', 'a'])
     expect(fixture.machine.remembered).toBe('c')
   })
 
   test('a page is ready with its first node, and hosts the others once they are open', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     for (const node of ['b', 'c']) await fixture.remember(node, 4)
     const { disk, clock } = fixture.machine
     const open = disk.open.bind(disk)
@@ -104,7 +104,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('a page continues with its first node when another is damaged, and later adopts a third', async () => {
-    const fixture = await (await three()).store('no-voter', 9, ...grown)
+    const fixture = await (await threeVoters()).store('no-voter', 9, ...grown)
     fixture.damage('c')
     const supervisor = await opened(fixture)
     expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['a']])
@@ -113,7 +113,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('a page adopts another node when one of its nodes stops', async () => {
-    const fixture = await three()
+    const fixture = await threeVoters()
     const supervisor = await opened(fixture)
     await fixture.collide('a')
     expect([supervisor.phase, supervisor.status.hosted]).toEqual([{ at: 'here' }, ['c', 'b']])
@@ -121,7 +121,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('a page stops with a storage error when its only node collides, and does not retire the node', async () => {
-    const fixture = await new Scene().store('a', 4, voting('a'))
+    const fixture = await new OrphanFixture().store('a', 4, voting('a'))
     const supervisor = await opened(fixture)
     await fixture.collide('a')
     expect([supervisor.phase, supervisor.status.hosted]).toEqual([
@@ -132,7 +132,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('a leaderless page adopts a node with a newer log soon, and one with an older log only after many attempts', async () => {
-    const fixture = await new Scene().store('a', 4, voting('a', 'far'))
+    const fixture = await new OrphanFixture().store('a', 4, voting('a', 'far'))
     await fixture.store('older', 3, voting('older'))
     fixture.machine.remembered = 'a'
     const supervisor = await opened(fixture)
@@ -146,7 +146,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('hadStored stays false when a page that joined as a new node later adopts a stored one', async () => {
-    const [fixture, elsewhere] = [new Scene(), await Machine.withList()]
+    const [fixture, elsewhere] = [new OrphanFixture(), await Machine.withList()]
     await ListClient.open(elsewhere.options('t0'), () => {})
     const supervisor = await ListClient.open({ ...fixture.options, transport: elsewhere.net.open('t1') }, () => {})
     for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
@@ -159,7 +159,7 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('a page whose first node is damaged adopts no other, however long it waits', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'b'))
     await fixture.store('b', 5, voting('a', 'b'))
     fixture.damage('b')
@@ -171,7 +171,7 @@ describe('K2: a page that opens with orphans', () => {
 
 describe('K1: which orphan is opened', () => {
   test('opens the next candidate when the best runs in another tab, and none when all are taken', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
     await fixture.hostElsewhere('b')
@@ -180,7 +180,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test('opens a newer node in addition to the remembered one, so that the page does not show a stale state', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
     await fixture.store('c', 6, voting('a', 'far'))
@@ -190,7 +190,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test("opens the next candidate and deletes the registry record when a node's journal is missing", async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.remember('gone', 9)
     expect(await fixture.open()).toBe('a')
@@ -199,7 +199,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test('opens no other node in place of a damaged one until the next start', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
     fixture.damage('b')
@@ -209,7 +209,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test('reports a storage error and opens nothing when the disk fails to open a journal', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     const open = fixture.machine.disk.open.bind(fixture.machine.disk)
     for (const error of [{ type: 'full' }, { type: 'collision' }, { type: 'aborted', why: 'test' }] as const) {
@@ -222,7 +222,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test("opens the next candidate without an error when the best node's journal is already retired", async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.store('b', 5, voting('a', 'far'))
     fixture.machine.storage.journals.get('b')!.set(2, encodeRecord(2, { kind: 'retired', why: 'test' }))
@@ -231,7 +231,7 @@ describe('K1: which orphan is opened', () => {
   })
 
   test('waits only for the lock of the remembered node, and for at most two seconds', async () => {
-    const fixture = new Scene()
+    const fixture = new OrphanFixture()
     const { clock } = fixture.machine
     await fixture.store('a', 4, voting('a', 'far'))
     await fixture.machine.locks.open().take('node:a', 0)
@@ -247,12 +247,21 @@ describe('K1: which orphan is opened', () => {
 })
 
 test('K5: a guest, which has no locks, opens no stored node', async () => {
-  const { machine, options } = await new Scene().store('a', 4, voting('a'))
+  const { machine, options } = await new OrphanFixture().store('a', 4, voting('a'))
   const guest = new Orphans({ ...options, locks: null }, new HeldLocks(null))
   machine.remembered = 'a'
-  expect(inWords((await guest.openAtStart(HERE, await machine.registry.nodes(ROOM))).first)).toBe('')
-  const defaults = { cluster: null, hosted: [], linked: [], votersByAny: [], membersByAny: [], newest: null, isUrgent: true, trustsHeld: true }
-  expect(inWords(await guest.openNeeded({ configuration: voting('a'), ...defaults }))).toBe('')
+  expect(describeOpened((await guest.openAtStart(HERE, await machine.registry.nodes(ROOM))).first)).toBe('')
+  const defaults = {
+    cluster: null,
+    hosted: [],
+    linked: [],
+    votersByAny: [],
+    membersByAny: [],
+    newest: null,
+    isUrgent: true,
+    trustsHeld: true,
+  }
+  expect(describeOpened(await guest.openNeeded({ configuration: voting('a'), ...defaults }))).toBe('')
 })
 
 /** Advances the clock in small steps, so that newly started work runs too. */

@@ -72,7 +72,7 @@ describe('C18: OutboxWriter', () => {
     writer.put('s', 1, BYTES)
     writer.put('s', 2, BYTES)
     writer.settle('s', 1)
-    writer.keep()
+    writer.flush()
     expect(writes).toEqual(['put s.2 at 0', 'settle s 1 at 0'])
     await nextTask()
     expect(await outbox.sessions(ROOM)).toMatchObject([{ session: 's', commands: [{ seq: 2 }] }])
@@ -82,7 +82,7 @@ describe('C18: OutboxWriter', () => {
     const { machine, keeper: writer, writes } = setUp()
     for (const seq of [1, 2, 3]) writer.put('s', seq, BYTES)
     writer.put('r', 1, BYTES)
-    writer.keep()
+    writer.flush()
     writes.length = 0
     writer.settle('s', 1)
     await machine.clock.pass(200)
@@ -115,7 +115,7 @@ describe('C18: OutboxWriter', () => {
   test('writes nothing more for a session that was dropped', async () => {
     const { machine, keeper: writer, outbox } = setUp()
     writer.put('s', 1, BYTES)
-    writer.keep()
+    writer.flush()
     await nextTask()
     expect(await outbox.sessions(ROOM)).toMatchObject([{ session: 's', commands: [{ seq: 1 }] }])
     writer.settle('s', 1)
@@ -146,7 +146,7 @@ describe('C18: OutboxWriter', () => {
   test('deletes stored commands even if no later command had to be written', async () => {
     const { machine, keeper: writer, writes } = setUp()
     writer.put('s', 1, BYTES)
-    writer.keep()
+    writer.flush()
     for (const [session, seq] of [
       ['s', 2],
       ['r', 1],

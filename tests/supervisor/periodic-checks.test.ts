@@ -1,7 +1,7 @@
 /** What a tab checks regularly, and how often. */
 import { expect, test } from 'vitest'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import { openLife } from '../../shared/sim/page.ts'
+import { openListSupervisor } from '../../shared/sim/page.ts'
 import { Machine } from './machine.ts'
 
 /** Opens a tab, and records when it reads the outbox and the registry, in milliseconds since it was opened. */
@@ -19,7 +19,7 @@ async function openRecording(machine: Machine, tab = 't1') {
     polls.nodes.push(clock.now() - openedAt)
     return nodes(room)
   }
-  return { supervisor: await openLife(options, () => {}), looks: polls }
+  return { supervisor: await openListSupervisor(options, () => {}), looks: polls }
 }
 
 async function pass({ clock }: Machine, ms: number): Promise<void> {
@@ -47,7 +47,7 @@ test('C5 K2: a tab without a node polls only for orphans, and more often just af
 
 test('C5 K2: a tab waits two seconds for a closed tab of its machine to reload before it takes over its sessions', async () => {
   const machine = await Machine.withList()
-  const first = await openLife(machine.options('t1'), () => {})
+  const first = await openListSupervisor(machine.options('t1'), () => {})
   const { supervisor, looks: polls } = await openRecording(machine, 't2')
   const arrival = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 1))
   const openedAt = machine.clock.now()
@@ -74,9 +74,9 @@ test('an idle tab does not poll for logs of other clusters', async () => {
     return nodes(room)
   }
   const list = await ListClient.open({ ...machine.options('t1'), restAfter: 1_000 }, () => {})
-  while (!list.host.resting.isResting) await pass(machine, 500)
+  while (!list.host.resting.isIdle) await pass(machine, 500)
   await pass(machine, 5_000)
   polls = 0
   await pass(machine, 30_000)
-  expect([polls, list.host.resting.isResting]).toEqual([0, true])
+  expect([polls, list.host.resting.isIdle]).toEqual([0, true])
 })

@@ -2,19 +2,19 @@
 import { expect, test } from 'vitest'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import { MemoryAir } from '../support/fake-network.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ROOMY } from '../support/settings.ts'
 import { Machine } from './machine.ts'
 
 class Room {
   readonly machine: Machine
-  readonly air: MemoryAir
-  readonly lives = new Map<string, ListClient>()
+  readonly air: FakeNetwork
+  readonly clients = new Map<string, ListClient>()
 
   constructor(machine: Machine) {
     this.machine = machine
-    this.air = new MemoryAir(machine.clock)
+    this.air = new FakeNetwork(machine.clock)
   }
 
   static async of(...tabs: readonly string[]): Promise<Room> {
@@ -30,19 +30,19 @@ class Room {
     const remembered = { get: () => null, set: () => {} }
     const opened = ListClient.open({ ...this.machine.options(tab), settings: ROOMY, transport, remembered }, () => {})
     await this.machine.clock.pass(100)
-    this.lives.set(tab, await opened)
+    this.clients.set(tab, await opened)
   }
 
   get(tab: string): ListClient {
-    return this.lives.get(tab)!
+    return this.clients.get(tab)!
   }
 
   get leader(): string {
-    return [...this.lives].find(([, { status }]) => status.role === 'leader')![0]
+    return [...this.clients].find(([, { status }]) => status.role === 'leader')![0]
   }
 
   get terms(): readonly number[] {
-    return [...this.lives.values()].map(({ status }) => status.term)
+    return [...this.clients.values()].map(({ status }) => status.term)
   }
 }
 
@@ -75,7 +75,7 @@ test("N7: every tab's edits are agreed when any two of the peer links among five
     const room = await Room.of('a', 'b', 'c', 'd', 'e')
     const { clock } = room.machine
     const prng = new MemoryClock(seed)
-    const pick = (): string => [...room.lives.keys()][Math.floor(prng.random() * 5)]!
+    const pick = (): string => [...room.clients.keys()][Math.floor(prng.random() * 5)]!
     let count = 0
     for (let round = 0; round < 5; round += 1) {
       room.air.heal()
@@ -83,16 +83,16 @@ test("N7: every tab's edits are agreed when any two of the peer links among five
       for (const _ of 'xx') {
         const [one, other] = [pick(), pick()]
         if (prng.random() < 0.5) room.air.part(one, other)
-        else room.air.deafen(one, other)
+        else room.air.blockIncoming(one, other)
       }
       await clock.pass(4_000)
       let agreed = 0
-      for (const client of room.lives.values()) {
+      for (const client of room.clients.values()) {
         void client.submit(packCommand({ type: 'add', after: null, text: `${(count += 1)}` })).then(() => (agreed += 1))
       }
       await clock.pass(2_000)
-      expect(agreed, `seed ${seed}, round ${round}`).toBe(room.lives.size)
+      expect(agreed, `seed ${seed}, round ${round}`).toBe(room.clients.size)
     }
-    for (const client of room.lives.values()) expect(client.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
+    for (const client of room.clients.values()) expect(client.replica.agreed.view().items.length, `seed ${seed}`).toBe(count)
   }
 })

@@ -17,7 +17,7 @@ export class Copy {
     this.#time = time
     this.replica = this.#empty()
     this.replica.apply({ index: 1, term: 1, time, body: { type: 'level', level } })
-    this.give('t0_first', 1, { type: 'rename', name: 'Camping' })
+    this.submit('t0_first', 1, { type: 'rename', name: 'Camping' })
   }
 
   clone(): Copy {
@@ -36,7 +36,7 @@ export class Copy {
     this.#time += ms
   }
 
-  give(session: string, seq: number, command: Command, settled = seq - 1): CommandResult | null {
+  submit(session: string, seq: number, command: Command, settled = seq - 1): CommandResult | null {
     return this.commit(session, seq, packCommand(command), settled)
   }
 
@@ -49,7 +49,7 @@ export class Copy {
   }
 
   /** Merges the other copy into this one with union commands. Returns the result of the last one. */
-  unite(other: Copy, session: string, union: UnionPlan = unionOf(other.replica, this.replica, 0)): CommandResult | null {
+  merge(other: Copy, session: string, union: UnionPlan = unionOf(other.replica, this.replica, 0)): CommandResult | null {
     const results = union.commands.map((bytes, at) => this.commit(session, at + 1, bytes))
     return results.at(-1) ?? null
   }

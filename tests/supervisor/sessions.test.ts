@@ -5,7 +5,7 @@ import { sessionLock } from '../../shared/supervisor/held-locks.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
-import { birthOf } from '../../shared/replica/session-name.ts'
+import { sessionCreatedAt } from '../../shared/replica/session-name.ts'
 import type { SessionLimits } from '../../shared/replica/sessions.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from './machine.ts'
@@ -16,7 +16,7 @@ const GONE = 't0_gone'
 
 /** A tab of a list whose session table holds only one session, unless stated otherwise. */
 class Fixture {
-  readonly told: (readonly [string, CommandResult])[] = []
+  readonly results: (readonly [string, CommandResult])[] = []
   readonly machine: Machine
   readonly supervisor: ListClient
   readonly edits: Edits
@@ -31,10 +31,12 @@ class Fixture {
     const machine = opened ?? (await Machine.withList())
     let fixture: Fixture | null = null
     const settled = (command: PendingCommand, result: CommandResult): void => {
-      fixture?.told.push([`${command.session}.${command.seq}`, result])
-      fixture?.edits.settled(command, result)
+      fixture?.results.push([`${command.session}.${command.seq}`, result])
+      fixture?.edits.handleResult(command, result)
     }
-    const supervisor = await ListClient.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, { settled })
+    const supervisor = await ListClient.open({ ...machine.options('t1'), replication: { ...REPLICA, sessions } }, () => {}, {
+      handleResult: settled,
+    })
     fixture = new Fixture(machine, supervisor)
     await machine.clock.pass(3_000)
     return fixture
@@ -62,7 +64,7 @@ describe('commands that a closed tab left in an expired session', () => {
     const fixture = await Fixture.open()
     await fixture.submit(add('milk'))
     await fixture.leave(GONE, add('bread'))
-    expect(fixture.told.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
+    expect(fixture.results.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
     expect([fixture.texts, fixture.supervisor.proposals.count]).toEqual([['milk'], 0])
     expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(GONE)
     expect(fixture.edits.refused.map(({ item }) => [item.text, item.standing])).toEqual([
@@ -111,7 +113,7 @@ describe('commands that a closed tab left in an expired session', () => {
     await fixture.submit(add('milk'))
     expect([fixture.texts, fixture.supervisor.replica.lastSeq(session)]).toEqual([['milk', 'bread'], 0])
     await fixture.leave(session, add('bread'))
-    expect(fixture.told.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
+    expect(fixture.results.at(-1)).toEqual([`${session}.1`, { ok: true, id: `${session}.1`, revision: 1, overwrote: false }])
     expect([fixture.texts, fixture.edits.refused]).toEqual([['milk', 'bread'], []])
   })
 })
@@ -128,9 +130,9 @@ test('C5: takes over both sessions of a closed page that had started a second on
 test("C17: a page starts a new session when the log time has moved far past its session's creation", async () => {
   const fixture = await Fixture.open({ from: 2, count: Infinity, idle: 8_000 })
   const { proposals, replica } = fixture.supervisor
-  expect(birthOf(proposals.session)).toBe(0)
+  expect(sessionCreatedAt(proposals.session)).toBe(0)
   await fixture.leave(GONE, add('bread'))
-  expect(birthOf(proposals.session)).toBe(replica.time)
+  expect(sessionCreatedAt(proposals.session)).toBe(replica.time)
   expect(replica.time).toBeGreaterThan(4_000)
   await fixture.submit(add('milk'))
   expect(fixture.texts).toEqual(['milk', 'bread'])

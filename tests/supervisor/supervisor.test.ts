@@ -4,7 +4,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { NotStored } from '../../shared/supervisor/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { Machine, ROOM } from './machine.ts'
-import { Scene, voting } from './orphan-fixture.ts'
+import { OrphanFixture, voting } from './orphan-fixture.ts'
 
 const nameIn = (supervisor: ListClient): string => supervisor.replica.agreed.view().name
 
@@ -21,7 +21,7 @@ describe('K: finding the stored list', () => {
   })
 
   test('a node whose log does not contain its own admission yet still replaces an empty node', async () => {
-    const fixture = await new Scene().store('copy', 3, voting('far'))
+    const fixture = await new OrphanFixture().store('copy', 3, voting('far'))
     await fixture.machine.newcomer('newcomer')
     fixture.machine.remembered = 'newcomer'
     const supervisor = await ListClient.open(fixture.options, () => {})
@@ -135,7 +135,7 @@ describe('K: the state that a tab reports', () => {
     const options = machine.options('t1')
     let changes = 0
     const supervisor = await ListClient.open(options, () => changes++)
-    expect([supervisor.lack, supervisor.hadStored, supervisor.phase]).toEqual([null, true, { at: 'here' }])
+    expect([supervisor.storageError, supervisor.hadStored, supervisor.phase]).toEqual([null, true, { at: 'here' }])
     options.outbox.put = () => Promise.reject(new NotStored({ type: 'full' }))
     const before = changes
     void supervisor.submit(new Uint8Array(LIMITS.entryBytes))
@@ -143,7 +143,7 @@ describe('K: the state that a tab reports', () => {
     expect(supervisor.proposals.count).toBe(1)
     supervisor.leave()
     await new Promise((resolve) => setImmediate(resolve))
-    expect(supervisor.lack).toBe('full')
+    expect(supervisor.storageError).toBe('full')
   })
 
   test('removing a node releases its lock and does not stop the tab', async () => {

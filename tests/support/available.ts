@@ -4,27 +4,27 @@
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
-import { keepIt, untilServerLeads } from './keep-it.ts'
+import { enableKeeper, untilServerLeads } from './keep-it.ts'
 import { freezeMachine, killMachine, thawMachine } from './kill.ts'
-import { AWAY, stored } from './offline-environment.ts'
+import { SERVER_DOWN_ERRORS, untilPageCached } from './offline-environment.ts'
 import { releasedPage } from './released-page.ts'
-import type { SiteApart } from './site.ts'
+import type { SiteProcess } from './site.ts'
 import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 interface AvailabilityScenario {
   readonly title: string
   /** Scenarios that use a keeper need a `site` with the keeper enabled. */
-  play(this: void, scenario: Scenario, site: SiteApart): Promise<void>
+  play(this: void, scenario: Scenario, site: SiteProcess): Promise<void>
 }
 
 const itemStatuses = async (tab: Tab) => (await tab.shown()).map(({ text, standing }) => `${text} ${standing}`)
 
-export const leftBehind: AvailabilityScenario = {
+export const newcomerWithoutLeader: AvailabilityScenario = {
   title: 'I9: with two of three browsers killed, a newcomer gets the list, keeps it and its edits offline, and they are later agreed once',
   async play(scenario, site) {
     const { environment } = scenario
-    scenario.expectTrouble(AWAY)
+    scenario.allowErrors(SERVER_DOWN_ERRORS)
     const three = await scenario.cluster(['a left', 'b left', 'c'], 'Left behind')
     const { link } = three[0]!
     await three[0]!.add('Tent')
@@ -37,7 +37,7 @@ export const leftBehind: AvailabilityScenario = {
     await newcomer.row('Stove').waitFor()
     await newcomer.add('Rope')
     await newcomer.add('Lamp')
-    await stored(newcomer)
+    await untilPageCached(newcomer)
     expect(await newcomer.pendingCount()).toBe(2)
     await newcomer.close()
     await three[2]!.close()
@@ -57,13 +57,12 @@ export const leftBehind: AvailabilityScenario = {
   },
 }
 
-export const twoAges: AvailabilityScenario = {
-  title:
-    'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
+export const mixedVersionsWithoutLeader: AvailabilityScenario = {
+  title: 'I9: without a leader, a protocol 6 page and a current page share the list read-only, and can edit once the older one reloads',
   async play(scenario) {
     const { environment } = scenario
     // For a page that a route served, Chromium's local network access check blocks the WebSocket, and the tab starts with polling.
-    scenario.expectTrouble(/LOCAL_NETWORK_ACCESS_CHECKS/)
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
     const { context } = await environment.machine('a older')
     await releasedPage(context, 'c2ae9ae')
     const three = await scenario.cluster(['a older', 'b lost', 'c lost'], 'Three ages')
@@ -73,7 +72,7 @@ export const twoAges: AvailabilityScenario = {
     for (const name of ['b lost', 'c lost']) await killMachine(await environment.machine(name))
 
     const expectReadOnly = async (tab: Tab): Promise<void> => {
-      await tab.slip('You can read along').waitFor()
+      await tab.notice('You can read along').waitFor()
       expect([await tab.row('Tent').count(), await tab.page.getByRole('textbox', { name: 'Add an item' }).count()]).toEqual([1, 0])
     }
     const newcomer = await scenario.open('d', 'Today', left.link)
@@ -95,12 +94,12 @@ export const twoAges: AvailabilityScenario = {
   },
 }
 
-export const nobodyThere: AvailabilityScenario = {
+export const keeperAlone: AvailabilityScenario = {
   title: 'K10: with a keeper, a new browser opens and edits the list after all tabs have closed, also after a server restart',
   async play(scenario, site) {
-    const first = await scenario.found('a', 'a1', 'Cabin')
+    const first = await scenario.createList('a', 'a1', 'Cabin')
     await first.add('Tent')
-    await keepIt(first)
+    await enableKeeper(first)
     const { link } = first
     await first.close()
     const second = await scenario.open('b', 'b2', link)
@@ -116,11 +115,11 @@ export const nobodyThere: AvailabilityScenario = {
   },
 }
 
-export const pockets: AvailabilityScenario = {
+export const frozenPhones: AvailabilityScenario = {
   title: 'A17: with a keeper, a third browser can edit at once after two voting phones freeze a minute apart',
   async play(scenario) {
     const tabs = await scenario.cluster(['a', 'b', 'c'], 'Pockets')
-    await keepIt(tabs[0]!)
+    await enableKeeper(tabs[0]!)
     await untilServerLeads(scenario, tabs[2]!)
     // Freeze the two browsers that vote beside the keeper: if they stayed voters, nothing could commit. Browsers vote while they are in
     // use, so edit first.
@@ -150,9 +149,9 @@ export const pockets: AvailabilityScenario = {
 export const serverKilled: AvailabilityScenario = {
   title: 'A17: two tabs keep editing while the server is down, and the keeper leads again after its restart',
   async play(scenario, site) {
-    scenario.expectTrouble(AWAY)
+    scenario.allowErrors(SERVER_DOWN_ERRORS)
     const tabs = await scenario.cluster(['a', 'b'], 'Storm')
-    await keepIt(tabs[0]!)
+    await enableKeeper(tabs[0]!)
     await scenario.until('all three vote', async () => (await tabs[1]!.status())!.voters.length === 3)
     await site.kill()
     for (const tab of tabs) await tab.add(`during ${tab.name}`)

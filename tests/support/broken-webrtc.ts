@@ -10,7 +10,7 @@ export const relaysOnly = (context: BrowserContext): Promise<unknown> =>
     })
   })
 
-export const withoutLinks = (context: BrowserContext): Promise<unknown> =>
+export const withoutWebRtc = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => {
     for (const name of ['RTCPeerConnection', 'webkitRTCPeerConnection']) Reflect.deleteProperty(window, name)
   })

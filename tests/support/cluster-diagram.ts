@@ -3,7 +3,7 @@
  * and 4, of which the first is committed.
  */
 import { newProgress } from '../../shared/raft/election.ts'
-import { start, NO_READS, NO_REST, type RaftNode, type Role, type Settings } from '../../shared/raft/node.ts'
+import { start, NO_READS, NOT_IDLE, type RaftNode, type Role, type Settings } from '../../shared/raft/node.ts'
 import type { Configuration, Entry, Index, Member, NodeId, Term } from '../../shared/raft/types.ts'
 import { ROOMY } from './settings.ts'
 
@@ -62,7 +62,7 @@ export function draw(line: string, voters: readonly NodeId[] = [], settings: Set
 }
 
 /** Formats one line per node, such as `A leader    t2  1 2 |`, with aligned roles. A node that is down shows its stored state. */
-export function pictureOf(nodes: readonly { readonly node: RaftNode; readonly isDown: boolean }[]): string {
+export function diagramOf(nodes: readonly { readonly node: RaftNode; readonly isDown: boolean }[]): string {
   const drawn = nodes.map(({ node, isDown }) => ({ node, role: isDown ? 'down' : node.role.name }))
   const idWidth = Math.max(...drawn.map(({ node }) => node.id.length))
   const roleWidth = Math.max('follower'.length, ...drawn.map(({ role }) => role.length))
@@ -95,7 +95,7 @@ function drawnRole(role: string, node: RaftNode, voters: readonly NodeId[]): Rol
     stampedAt: 0,
     transfer: null,
     reads: NO_READS,
-    rest: NO_REST,
+    rest: NOT_IDLE,
     deadline: SETTINGS.checkQuorum,
     graced: false,
   }

@@ -21,7 +21,7 @@ export class Invariants {
   readonly #readFloors = new Map<string, Index>()
 
   /** `start` counts how often the node was started, so that leading the same term before and after a crash counts as two leaders. */
-  stepped(before: RaftNode, after: RaftNode, start: number, running: Iterable<RaftNode>, disk: (id: NodeId) => Durable): void {
+  checkStep(before: RaftNode, after: RaftNode, start: number, running: Iterable<RaftNode>, disk: (id: NodeId) => Durable): void {
     checkCluster(running)
     if (after.log !== before.log) this.#checkLogMatching(before, after)
     this.#checkCommits(before, after, disk)
@@ -31,7 +31,7 @@ export class Invariants {
   }
 
   /** Linearizability: a read must see every entry that any node knew to be committed when the read was requested. */
-  read(id: NodeId, inputs: readonly Input[], answers: readonly { readonly id: number; readonly index: Index }[]): void {
+  checkReads(id: NodeId, inputs: readonly Input[], answers: readonly { readonly id: number; readonly index: Index }[]): void {
     for (const input of inputs) {
       if (input.type !== 'read') continue
       const name = `${id} ${input.id}`
@@ -44,7 +44,7 @@ export class Invariants {
   }
 
   /** Registers a log that was not built step by step, but comes from a diagram or a disk. */
-  seen(node: RaftNode): void {
+  register(node: RaftNode): void {
     for (const entry of node.log.slice(1)) this.#recordEntry(node, entry)
     for (const entry of node.log.slice(1, node.commitIndex)) this.#recordCommitted(entry)
     if (node.role.name === 'leader') this.#leaderships.set(node.currentTerm, `${node.id}#0`)
@@ -52,7 +52,7 @@ export class Invariants {
   }
 
   /** Checks an outgoing message: a node grants one vote per term, even across a crash. */
-  left(message: Message): void {
+  checkSent(message: Message): void {
     if (message.type !== 'RequestVoteReply' || message.preVote || !message.granted) return
     const vote = `${message.from} in ${message.term}`
     const other = this.#votes.get(vote)
@@ -83,7 +83,10 @@ export class Invariants {
 
   #recordCommitted(entry: Entry): void {
     const known = this.#committed.get(entry.index)
-    assert(known === undefined || known.print === fingerprintOf(entry), `State Machine Safety: entry ${entry.index} is committed as another`)
+    assert(
+      known === undefined || known.print === fingerprintOf(entry),
+      `State Machine Safety: entry ${entry.index} is committed as another`,
+    )
     this.#committed.set(entry.index, { term: entry.term, print: fingerprintOf(entry) })
     this.#lastCommitted = Math.max(this.#lastCommitted, entry.index)
   }

@@ -6,12 +6,12 @@ import type { Millis, NodeId } from '../../shared/raft/types.ts'
 import type { Cluster } from './cluster.ts'
 
 /** Returns a message's delay, or null if the message is lost. */
-export type Way = (message: Message) => Millis | null
+export type LatencyModel = (message: Message) => Millis | null
 
 const EVENTS_MAX = 100_000
 
 /** FIFO links with limited bandwidth, in bytes per millisecond: each message waits for the earlier ones on its link. */
-export function narrow(cluster: Cluster, bytesPerMs: number, oneWay: Millis): Way {
+export function limitedBandwidth(cluster: Cluster, bytesPerMs: number, oneWay: Millis): LatencyModel {
   const freeAt = new Map<string, Millis>()
   return (message) => {
     const link = `${message.from} ${message.to}`
@@ -22,9 +22,9 @@ export function narrow(cluster: Cluster, bytesPerMs: number, oneWay: Millis): Wa
 }
 
 /** Like `limitedBandwidth`, but messages that fit into one frame do not wait for larger ones, as on real peer links. */
-export function twoLanes(cluster: Cluster, bytesPerMs: number, oneWay: Millis): Way {
-  const large = narrow(cluster, bytesPerMs, oneWay)
-  const small = narrow(cluster, bytesPerMs, oneWay)
+export function twoLanes(cluster: Cluster, bytesPerMs: number, oneWay: Millis): LatencyModel {
+  const large = limitedBandwidth(cluster, bytesPerMs, oneWay)
+  const small = limitedBandwidth(cluster, bytesPerMs, oneWay)
   return (message) => (sizeOf(message) < LIMITS.frameBytes ? small(message) : large(message))
 }
 
@@ -35,14 +35,14 @@ function sizeOf(message: Message): number {
   return message.entries.reduce((size, { body }) => size + 50 + (body.type === 'command' ? body.command.bytes.length : 0), 100)
 }
 
-export class Roads {
-  way: Way
+export class DelayedNetwork {
+  way: LatencyModel
   /** The delay of a node's timers. */
   late: (id: NodeId) => Millis = () => 0
   readonly #cluster: Cluster
   #inFlight: { readonly message: Message; readonly at: Millis }[] = []
 
-  constructor(cluster: Cluster, way: Way) {
+  constructor(cluster: Cluster, way: LatencyModel) {
     this.#cluster = cluster
     this.way = way
   }

@@ -7,14 +7,14 @@ import type { RaftNode, Settings } from '../../shared/raft/node.ts'
 import { start } from '../../shared/raft/node.ts'
 import type { RefusedProposal } from '../../shared/raft/step-context.ts'
 import type { Configuration, Entry, Index, Millis, Moment, NodeId, Snapshot } from '../../shared/raft/types.ts'
-import { BareServer } from '../sim/core/server.ts'
+import { CoreServer } from '../sim/core/server.ts'
 import { configuration, draw, parse } from './cluster-diagram.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
-export type SceneServer = BareServer<AppliedTexts>
+export type ScriptedServer = CoreServer<AppliedTexts>
 
-export interface Life {
-  readonly server: SceneServer
+export interface ScriptedNode {
+  readonly server: ScriptedServer
   /** The configuration before the log begins. Null for a non-member. */
   readonly initial: Configuration | null
   /** The node as restored from its disk. Stands in for the core while the server is down. */
@@ -33,7 +33,7 @@ export interface Options {
   readonly seed?: number
 }
 
-export interface Leaving {
+export interface LeaveOptions {
   /** Other nodes of the same tab. */
   readonly with?: readonly NodeId[]
   /** The largest frame that is sent. */
@@ -43,51 +43,51 @@ export interface Leaving {
 }
 
 /** A new node with nothing stored. `initial` is its configuration before the log begins. */
-export function lifeOf(id: NodeId, settings: Settings, initial: Configuration | null, moment: Moment): Life {
+export function emptyNode(id: NodeId, settings: Settings, initial: Configuration | null, moment: Moment): ScriptedNode {
   return wrapNode(withInitial(start(id, NOTHING_DURABLE, settings, moment), initial), initial)
 }
 
 /** Creates a node from a diagram line. Its whole log is durable. */
-export function drawnLife(line: string, voters: readonly NodeId[]): Life {
+export function drawnNode(line: string, voters: readonly NodeId[]): ScriptedNode {
   const scripted = wrapNode(draw(line, voters), configuration(voters))
   if (parse(line).role === 'down') scripted.server.crash()
   return scripted
 }
 
 /** A running server whose disk holds the full state of `node`. */
-export function serverOf(node: RaftNode): SceneServer {
+export function serverOf(node: RaftNode): ScriptedServer {
   const { id, currentTerm: term, votedFor, log, commitIndex, role } = node
   const first = { number: 0, term, votedFor, commitIndex, from: 1, entries: log.slice(1), compaction: null }
-  const server = new BareServer(id, first, (snapshot) => new AppliedTexts(snapshot))
+  const server = new CoreServer(id, first, (snapshot) => new AppliedTexts(snapshot))
   server.core = node
   server.wake = role.name === 'leader' ? role.heartbeatDue : role.deadline
   return server
 }
 
-export const nodeOf = ({ server, stored }: Life): RaftNode => server.core ?? stored
+export const nodeOf = ({ server, stored }: ScriptedNode): RaftNode => server.core ?? stored
 
 /** With `landed`, the write in flight still reaches the disk. */
-export function crash(scripted: Life, landed: boolean, moment: Moment): void {
+export function crash(scripted: ScriptedNode, landed: boolean, moment: Moment): void {
   const { server, stored, initial } = scripted
   if (landed && server.writing !== null) server.store(server.writing)
   server.crash()
   scripted.stored = withInitial(start(server.id, server.durable, stored.settings, moment), initial)
 }
 
-export function restart(scripted: Life, moment: Moment): void {
+export function restart(scripted: ScriptedNode, moment: Moment): void {
   scripted.server.core = withInitial(scripted.server.start(scripted.stored.settings, moment), scripted.initial)
   scripted.refused = []
   scripted.reads = new Map()
 }
 
 /** The farewells that a closing tab's nodes send, limited to frames of `bytes` JSON characters. */
-export function farewellsOf(nodes: readonly Life[], moment: Moment, bytes: number): readonly Farewell[] {
+export function farewellsOf(nodes: readonly ScriptedNode[], moment: Moment, bytes: number): readonly Farewell[] {
   const leavers = nodes.map(({ server }) => ({ node: server.id, incarnation: server.starts }))
   return nodes.flatMap((scripted) => farewells(nodeOf(scripted), leavers, moment, (farewell) => JSON.stringify(farewell).length <= bytes))
 }
 
 /** If the node's election timeout has expired, extends it as if a longer one had been drawn. */
-export function postpone({ server }: Life, now: Millis): void {
+export function postpone({ server }: ScriptedNode, now: Millis): void {
   const { core } = server
   if (core === null || core.role.name === 'leader' || core.role.deadline > now) return
   server.wake = now + LATER_MS
@@ -117,7 +117,7 @@ class AppliedTexts {
   }
 }
 
-function wrapNode(node: RaftNode, initial: Configuration | null): Life {
+function wrapNode(node: RaftNode, initial: Configuration | null): ScriptedNode {
   return { server: serverOf(node), initial, stored: node, isSlow: false, refused: [], reads: new Map() }
 }
 

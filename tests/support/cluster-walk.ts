@@ -45,7 +45,7 @@ export function walk(seed: number, { voters, learners = [], steps, preVote = tru
 }
 
 /** Ends all faults: every node is up, and disks are fast. */
-export function calm(cluster: Cluster): Cluster {
+export function endFaults(cluster: Cluster): Cluster {
   cluster.heal().fast(...cluster.ids)
   for (const id of cluster.ids) if (cluster.isDown(id)) cluster.restart(id)
   // The longest adaptive election timeout is twice PACE_MAX. Wait for two of them, because a clock jump may have inflated a latency

@@ -10,10 +10,10 @@ import type { RefusedProposal } from '../../shared/raft/step-context.ts'
 import type { Command, Entry, Index, Millis, Moment, NodeId } from '../../shared/raft/types.ts'
 import { Invariants } from './cluster-invariants.ts'
 import * as nodes from './cluster-node.ts'
-import type { Leaving, Life, Options, SceneServer } from './cluster-node.ts'
+import type { LeaveOptions, ScriptedNode, Options, ScriptedServer } from './cluster-node.ts'
 import { Network } from './cluster-network.ts'
 import type { Filter } from './cluster-network.ts'
-import { SETTINGS, configuration, parse, pictureOf } from './cluster-diagram.ts'
+import { SETTINGS, configuration, parse, diagramOf } from './cluster-diagram.ts'
 import { prngOf } from './prng.ts'
 import { NOTHING_DURABLE } from './settings.ts'
 
@@ -27,7 +27,7 @@ export class Cluster {
   readonly network = new Network()
   /** All saves that were ever issued. */
   readonly saves: { readonly id: NodeId; readonly save: Save }[] = []
-  readonly #nodes = new Map<NodeId, Life>()
+  readonly #nodes = new Map<NodeId, ScriptedNode>()
   readonly #invariants = new Invariants()
   readonly #seqs = new Map<NodeId, number>()
   readonly #prng: () => number
@@ -46,7 +46,7 @@ export class Cluster {
     const initial = configuration(voters, learners)
     for (const id of [...voters, ...learners, ...strangers]) {
       const known = strangers.includes(id) ? null : initial
-      cluster.#nodes.set(id, nodes.lifeOf(id, { ...SETTINGS, ...settings }, known, cluster.#moment()))
+      cluster.#nodes.set(id, nodes.emptyNode(id, { ...SETTINGS, ...settings }, known, cluster.#moment()))
     }
     return cluster
   }
@@ -55,9 +55,9 @@ export class Cluster {
   static draw(...drawn: readonly string[]): Cluster {
     const cluster = new Cluster(1)
     const voters = drawn.map((line) => parse(line).id)
-    for (const scripted of drawn.map((line) => nodes.drawnLife(line, voters))) {
+    for (const scripted of drawn.map((line) => nodes.drawnNode(line, voters))) {
       cluster.#nodes.set(scripted.server.id, scripted)
-      cluster.#invariants.seen(scripted.stored)
+      cluster.#invariants.register(scripted.stored)
     }
     return cluster
   }
@@ -67,7 +67,7 @@ export class Cluster {
   }
 
   get picture(): string {
-    return pictureOf(this.ids.map((id) => ({ node: this.node(id), isDown: this.isDown(id) })))
+    return diagramOf(this.ids.map((id) => ({ node: this.node(id), isDown: this.isDown(id) })))
   }
 
   /** The leader of the newest term. Null if there is none. */
@@ -128,8 +128,8 @@ export class Cluster {
     for (const answer of output.answer) reads.set(answer.id, answer.index)
     this.#send(leaving)
     const node = this.node(id)
-    this.#invariants.read(id, inputs, output.answer)
-    this.#invariants.stepped(before, node, server.starts, this.#running(), (of) => this.#nodes.get(of)?.server.durable ?? NOTHING_DURABLE)
+    this.#invariants.checkReads(id, inputs, output.answer)
+    this.#invariants.checkStep(before, node, server.starts, this.#running(), (of) => this.#nodes.get(of)?.server.durable ?? NOTHING_DURABLE)
     if (server.writing !== null && !isSlow) return this.saved(id)
     return node.lastApplied < node.handedOut ? this.act(id, { type: 'applied', index: node.handedOut }) : this
   }
@@ -260,7 +260,7 @@ export class Cluster {
   }
 
   /** Closes the node's tab: the node sends its farewell, saves nothing, and takes no step until a restart. */
-  leave(id: NodeId, { with: mates = [], bytes = Infinity, landed = false }: Leaving = {}): this {
+  leave(id: NodeId, { with: mates = [], bytes = Infinity, landed = false }: LeaveOptions = {}): this {
     const all = [id, ...mates].map((node) => this.#scripted(node))
     for (const farewell of nodes.farewellsOf(all, this.#moment(), bytes)) this.network.send(farewell)
     for (const { server } of all) this.crash(server.id, { landed })
@@ -274,7 +274,7 @@ export class Cluster {
 
   #send(messages: readonly Message[]): void {
     for (const message of messages) {
-      this.#invariants.left(message)
+      this.#invariants.checkSent(message)
       this.network.send(message)
     }
   }
@@ -287,11 +287,11 @@ export class Cluster {
     return [...this.#nodes.values()].map(({ server }) => server.core).filter((core) => core !== null)
   }
 
-  #server(id: NodeId): SceneServer {
+  #server(id: NodeId): ScriptedServer {
     return this.#scripted(id).server
   }
 
-  #scripted(id: NodeId): Life {
+  #scripted(id: NodeId): ScriptedNode {
     const scripted = this.#nodes.get(id)
     if (scripted === undefined) throw new Error(`unknown node ${id}`)
     return scripted

@@ -41,6 +41,6 @@ export async function acrossKill(before: (machine: Machine) => Promise<void>, af
 }
 
 /** The contract scenarios that failed. */
-export const broken = (results: readonly Played[]): readonly Played[] => results.filter(({ error }) => error !== null)
+export const failedScenarios = (results: readonly Played[]): readonly Played[] => results.filter(({ error }) => error !== null)
 
 const ready = (page: Page): Promise<unknown> => page.waitForFunction(() => 'contract' in window)

@@ -1,7 +1,7 @@
 /** Fake SDP session descriptions for in-memory connections. */
 
 /** A plausible SDP description whose ICE ufrag holds the number of the connection's endpoint. */
-export const describe = (end: number): string =>
+export const fakeSdp = (end: number): string =>
   [
     'v=0',
     'o=- 1 2 IN IP4 127.0.0.1',
@@ -17,4 +17,4 @@ export const describe = (end: number): string =>
     '',
   ].join('\r\n')
 
-export const endOf = (sdp: string): number => Number(/a=ice-ufrag:(\d+)/.exec(sdp)![1])
+export const endpointOf = (sdp: string): number => Number(/a=ice-ufrag:(\d+)/.exec(sdp)![1])

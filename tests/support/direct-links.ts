@@ -1,6 +1,6 @@
 /** Direct connections between tabs in this process. Signaling uses the real server, as in browsers, and frames then pass in memory. */
 import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../shared/mesh/types.ts'
-import { describe, endOf } from './descriptions.ts'
+import { fakeSdp, endpointOf } from './descriptions.ts'
 
 const ends = new Map<number, LinkEnd>()
 let opened = 0
@@ -17,14 +17,14 @@ class LinkEnd implements Channel {
   constructor(initiator: boolean, events: ChannelEvents) {
     this.#events = events
     ends.set(this.#number, this)
-    if (initiator) this.#defer(() => events.signal({ type: 'offer', sdp: describe(this.#number) }))
+    if (initiator) this.#defer(() => events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }))
   }
 
   signal(signal: ChannelSignal): void {
     if (signal.type === 'candidate') return
-    const other = ends.get(endOf(signal.sdp))
+    const other = ends.get(endpointOf(signal.sdp))
     if (other === undefined) return
-    if (signal.type === 'offer') return this.#defer(() => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
+    if (signal.type === 'offer') return this.#defer(() => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
     this.#join(other)
     other.#join(this)
   }

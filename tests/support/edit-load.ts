@@ -11,13 +11,13 @@ export function expectNothingLost(texts: readonly string[], tabs: readonly Tab[]
   expect(agreed.filter((text) => !texts.includes(text))).toEqual([])
 }
 
-export async function pouring(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
-  for (const tab of tabs) await tab.pour(tab.name)
-  await goOn(scenario, tabs)
+export async function startEditLoad(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
+  for (const tab of tabs) await tab.startLoad(tab.name)
+  await untilLoadProgresses(scenario, tabs)
 }
 
 /** Waits until each of these tabs has five more of its edits agreed. */
-export async function goOn(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
+export async function untilLoadProgresses(scenario: Scenario, tabs: readonly Tab[]): Promise<void> {
   const before = tabs.map((tab) => tab.agreed.length)
   await scenario.until(`edits of ${tabs.map((tab) => tab.name).join()} are agreed`, () =>
     Promise.resolve(tabs.every((tab, i) => tab.agreed.length >= before[i]! + 5)),

@@ -63,8 +63,8 @@ export class TestEnvironment {
     const scenario = new Scenario(this, url)
     try {
       await work(scenario)
-      scenario.expectNoTrouble()
-      scenario.expectNobodyOutside()
+      scenario.expectNoErrors()
+      scenario.expectNoExternalRequests()
     } catch (error) {
       throw new Error(`${String(error)}\n${await scenario.describe()}`, { cause: error })
     } finally {
@@ -106,30 +106,30 @@ export class Scenario {
   async open(machine: string, name: string, link: string = this.url): Promise<Tab> {
     this.#allowedHosts.add(new URL(link).host)
     const { context } = await this.environment.machine(machine)
-    const tab = this.take(new Tab(name, await context.newPage()))
+    const tab = this.track(new Tab(name, await context.newPage()))
     await tab.page.goto(link)
     return tab
   }
 
   /** Allows requests to another address of the same server, for pages that navigate there themselves. */
-  alsoAt(link: string): void {
+  allowHost(link: string): void {
     this.#allowedHosts.add(new URL(link).host)
   }
 
   /** Adds a page that another page opened to the scenario. */
   adopt(page: Page, name: string): Tab {
-    return this.take(new Tab(name, page))
+    return this.track(new Tab(name, page))
   }
 
-  take<T extends WatchedTab>(tab: T): T {
+  track<T extends WatchedTab>(tab: T): T {
     this.#tabs.push(tab)
     return tab
   }
 
   /** Creates a list from the front page, and waits for its first leader. */
-  async found(machine: string, name: string, list: string): Promise<Tab> {
+  async createList(machine: string, name: string, list: string): Promise<Tab> {
     const tab = await this.open(machine, name)
-    await tab.found(list)
+    await tab.createList(list)
     await this.until(`${name} leads its new list`, async () => (await tab.status())?.role === 'leader')
     return tab
   }
@@ -139,15 +139,15 @@ export class Scenario {
    * B3.
    */
   async cluster(machines: readonly string[], list: string): Promise<readonly Tab[]> {
-    const first = await this.found(machines[0]!, `${machines[0]}1`, list)
+    const first = await this.createList(machines[0]!, `${machines[0]}1`, list)
     const tabs = [first]
     for (const [i, machine] of machines.entries()) if (i > 0) tabs.push(await this.open(machine, `${machine}${i + 1}`, first.link))
-    await this.seated(tabs)
+    await this.untilJoined(tabs)
     return tabs
   }
 
   /** Waits until each tab hosts a member, all know the same leader, and the right tabs vote (A14). */
-  async seated(tabs: readonly WatchedTab[]): Promise<void> {
+  async untilJoined(tabs: readonly WatchedTab[]): Promise<void> {
     const machines = new Set(tabs.map(({ machine }) => machine)).size
     const voterCount = machines === 1 ? Math.min(tabs.length, LIMITS.votersMax) : machines
     await this.until(`${voterCount} voters of ${tabs.length} tabs with a leader`, async () => {
@@ -207,16 +207,16 @@ export class Scenario {
   }
 
   /** Allows page errors that this scenario causes on purpose, for example by killing the server. */
-  expectTrouble(pattern: RegExp): void {
+  allowErrors(pattern: RegExp): void {
     this.#allowedErrors = pattern
   }
 
-  expectNoTrouble(): void {
+  expectNoErrors(): void {
     const problems = this.#tabs.flatMap((tab) => tab.problems.map((problem) => `${tab.name}: ${problem}`))
     expect(problems.filter((problem) => this.#allowedErrors?.test(problem) !== true)).toEqual([])
   }
 
-  expectNobodyOutside(): void {
+  expectNoExternalRequests(): void {
     const requested = this.#tabs.flatMap((tab) => (tab instanceof Tab ? tab.requests : []))
     const outside = requested.filter((url) => !this.#allowedHosts.has(new URL(url).host) && !/^(?:data|blob):/.test(url))
     expect(requested.length).toBeGreaterThan(0)

@@ -2,29 +2,29 @@
  * In-memory channels and signaling, so that tests can run the real mesh in virtual time with silent peers, late timers, stale signals and
  * lost connections.
  */
-import { CROWD_RULES } from '../../shared/mesh/topology.ts'
+import { TOPOLOGY_RULES } from '../../shared/mesh/topology.ts'
 import { Mesh } from '../../shared/mesh/mesh.ts'
 import { isProven } from '../../shared/mesh/tab-id.ts'
 import { framesIn } from '../../shared/mesh/server-relay.ts'
-import { Seal, sealedBy } from '../../shared/mesh/encryption.ts'
+import { PeerCipher, withEncryptedSignals } from '../../shared/mesh/encryption.ts'
 import {
   DIRECT_CAPACITY,
   type Channel,
   type ChannelEvents,
   type ChannelSignal,
-  type Introduce,
-  type IntroducerEvents,
+  type OpenSignaling,
+  type SignalingEvents,
 } from '../../shared/mesh/types.ts'
 import type { Joined } from '../../shared/signaling.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { MemoryClock } from './memory-clock.ts'
-import { describe, endOf } from './descriptions.ts'
+import { fakeSdp, endpointOf } from './descriptions.ts'
 import type { MemoryBrowser } from './memory-local-channel.ts'
 import { Recorder } from './recorder.ts'
 
-export class MemoryAir {
+export class FakeNetwork {
   readonly ends: MemoryEnd[] = []
-  readonly tabs = new Map<string, AirTab>()
+  readonly tabs = new Map<string, FakeNetworkTab>()
   readonly #clock: MemoryClock
   /** While set, no connection can be made. */
   isBlocked = false
@@ -32,9 +32,9 @@ export class MemoryAir {
   arrivesAfter: Millis = 1
   /** Set if all tabs are in the same browser. */
   browser: MemoryBrowser | null = null
-  crowd = CROWD_RULES
+  topologyRules = TOPOLOGY_RULES
   /** How the signaling server forwards a signal. Tests may replace it. */
-  carry = (from: AirTab, to: string, bytes: Uint8Array): void => this.deliver(from.tab, to, bytes)
+  forwardSignal = (from: FakeNetworkTab, to: string, bytes: Uint8Array): void => this.deliver(from.tab, to, bytes)
   /** Blocked directions. `a b` means that a receives nothing from b. */
   readonly #blocked = new Set<string>()
 
@@ -42,29 +42,29 @@ export class MemoryAir {
     this.#clock = clock
   }
 
-  open(tab: string, secrecy?: Secrecy): AirTab {
+  open(tab: string, secrecy?: Secrecy): FakeNetworkTab {
     return this.place(tab, secrecy).record()
   }
 
   /** Adds a tab without a recorder, for a test that attaches its own listener to the mesh. */
-  place(tab: string, secrecy?: Secrecy): AirTab {
-    const placed = new AirTab(tab, this, this.#clock, secrecy)
+  place(tab: string, secrecy?: Secrecy): FakeNetworkTab {
+    const placed = new FakeNetworkTab(tab, this, this.#clock, secrecy)
     this.tabs.set(tab, placed)
     return placed
   }
 
   /** Makes the signaling server forward signals but drop relayed frames. */
   signalsOnly(): void {
-    this.carry = (from, to, bytes) => (framesIn(bytes) === null ? this.deliver(from.tab, to, bytes) : undefined)
+    this.forwardSignal = (from, to, bytes) => (framesIn(bytes) === null ? this.deliver(from.tab, to, bytes) : undefined)
   }
 
   /** Drops all traffic between these two tabs, in both directions. */
   part(one: string, other: string): void {
-    this.deafen(one, other)
-    this.deafen(other, one)
+    this.blockIncoming(one, other)
+    this.blockIncoming(other, one)
   }
 
-  deafen(tab: string, from: string): void {
+  blockIncoming(tab: string, from: string): void {
     this.#blocked.add(`${tab} ${from}`)
   }
 
@@ -72,18 +72,18 @@ export class MemoryAir {
     this.#blocked.clear()
   }
 
-  hears(tab: string, from: string): boolean {
+  canReceive(tab: string, from: string): boolean {
     return !this.#blocked.has(`${tab} ${from}`)
   }
 
   /** An impostor that uses this tab id. It is not registered, so it gets signals only through `receive`. */
-  intrude(tab: string, secrecy?: Secrecy): AirTab {
-    return new AirTab(tab, this, this.#clock, secrecy).record()
+  impersonate(tab: string, secrecy?: Secrecy): FakeNetworkTab {
+    return new FakeNetworkTab(tab, this, this.#clock, secrecy).record()
   }
 
   deliver(from: string, to: string, bytes: Uint8Array): void {
     const other = this.tabs.get(to)
-    if (other !== undefined) this.later(() => other.isThere && other.receive(from, bytes))
+    if (other !== undefined) this.later(() => other.isInRoom && other.receive(from, bytes))
   }
 
   later(action: () => void): void {
@@ -98,32 +98,32 @@ export interface Secrecy {
 }
 
 /** One tab: its mesh, plus access to the fake connections and signaling beneath it. */
-export class AirTab {
+export class FakeNetworkTab {
   readonly tab: string
   readonly mesh: Mesh
   readonly ends: MemoryEnd[] = []
   /** The signals that this tab has sent, in order. */
   readonly signals: { readonly to: string; readonly bytes: Uint8Array }[] = []
-  readonly #network: MemoryAir
+  readonly #network: FakeNetwork
   readonly #clock: MemoryClock
   recorder: Recorder | null = null
-  #events: IntroducerEvents | null = null
-  isThere = false
+  #events: SignalingEvents | null = null
+  isInRoom = false
   #stalledUntil: Millis = 0
 
-  constructor(tab: string, network: MemoryAir, clock: MemoryClock, secrecy?: Secrecy) {
+  constructor(tab: string, network: FakeNetwork, clock: MemoryClock, secrecy?: Secrecy) {
     this.tab = tab
     this.#network = network
     this.#clock = clock
-    const introduce: Introduce = (events) => {
+    const introduce: OpenSignaling = (events) => {
       this.#events = events
       network.later(() => network.hasSignaling && this.arrive())
       return { signal: (to, bytes) => this.#signal(to, bytes), retryNow: () => {}, close: () => this.leave() }
     }
     const knows = (other: string): boolean => secrecy === undefined || isProven(secrecy.signalKey, other)
     this.mesh = new Mesh({
-      seal: new Seal(secrecy?.signalKey ?? new Uint8Array(32), tab),
-      openNear: network.browser === null ? null : (events) => network.browser!.open(tab, events),
+      cipher: new PeerCipher(secrecy?.signalKey ?? new Uint8Array(32), tab),
+      openLocalChannel: network.browser === null ? null : (events) => network.browser!.open(tab, events),
       tab,
       clock: this.#ownClock(),
       openChannel: ({ initiator }, events) => {
@@ -134,8 +134,8 @@ export class AirTab {
       },
       isProven: knows,
       admits: secrecy?.admits ?? (() => false),
-      crowd: network.crowd,
-      introduce: secrecy === undefined ? introduce : sealedBy(new Seal(secrecy.signalKey, tab), knows, introduce),
+      topologyRules: network.topologyRules,
+      openSignaling: secrecy === undefined ? introduce : withEncryptedSignals(new PeerCipher(secrecy.signalKey, tab), knows, introduce),
     })
   }
 
@@ -147,7 +147,7 @@ export class AirTab {
   }
 
   /** The events as text: `up b`, `down b`, `b says ...`. */
-  get told(): readonly string[] {
+  get eventLog(): readonly string[] {
     return this.recorder!.sofar.flatMap((event) => {
       if (event.type === 'signaling') return []
       return event.type === 'message' ? [`${event.tab} says ${event.message}`] : [`${event.type} ${event.tab}`]
@@ -178,16 +178,16 @@ export class AirTab {
   }
 
   arrive(): void {
-    const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isThere)
-    this.isThere = true
+    const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isInRoom)
+    this.isInRoom = true
     this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] } satisfies Joined)
-    for (const other of others) this.#network.later(() => other.isThere && other.#events!.joined(this.tab))
+    for (const other of others) this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab))
   }
 
   leave(): void {
-    if (!this.isThere) return
-    this.isThere = false
-    for (const other of this.#network.tabs.values()) if (other !== this && other.isThere) other.#events!.left(this.tab)
+    if (!this.isInRoom) return
+    this.isInRoom = false
+    for (const other of this.#network.tabs.values()) if (other !== this && other.isInRoom) other.#events!.left(this.tab)
     this.#events!.down()
   }
 
@@ -198,47 +198,47 @@ export class AirTab {
 
   #signal(to: string, bytes: Uint8Array): void {
     this.signals.push({ to, bytes })
-    if (this.isThere) this.#network.carry(this, to, bytes)
+    if (this.isInRoom) this.#network.forwardSignal(this, to, bytes)
   }
 }
 
 /** One end of a connection. */
 export class MemoryEnd implements Channel {
   readonly capacity = DIRECT_CAPACITY
-  readonly #network: MemoryAir
+  readonly #network: FakeNetwork
   readonly #events: ChannelEvents
-  readonly #tab: AirTab
+  readonly #tab: FakeNetworkTab
   readonly #number: number
   #other: MemoryEnd | null = null
-  isOver = false
+  isClosed = false
   /** Drops everything that is sent, without closing: like a machine without power. */
   isDead = false
   hasIce = true
   sent = 0
   /** The frames that this end received. */
-  readonly heard: Uint8Array[] = []
+  readonly receivedFrames: Uint8Array[] = []
   sentBytes = 0
   /** The number of buffered bytes that this end reports. */
   load = 0
 
-  constructor(network: MemoryAir, initiator: boolean, events: ChannelEvents, tab: AirTab) {
+  constructor(network: FakeNetwork, initiator: boolean, events: ChannelEvents, tab: FakeNetworkTab) {
     this.#tab = tab
     this.#network = network
     this.#events = events
     this.#number = network.ends.length
-    if (initiator) network.later(() => !this.isOver && events.signal({ type: 'offer', sdp: describe(this.#number) }))
+    if (initiator) network.later(() => !this.isClosed && events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }))
   }
 
   send(frame: Uint8Array): boolean {
-    if (this.isOver || this.#other === null) return false
+    if (this.isClosed || this.#other === null) return false
     this.sent += 1
     this.sentBytes += frame.byteLength
     const copy = frame.slice()
     const other = this.#other
-    if (!this.#network.hears(other.#tab.tab, this.#tab.tab)) return true
+    if (!this.#network.canReceive(other.#tab.tab, this.#tab.tab)) return true
     const arrive = () => {
-      if (this.isDead || other.isDead || other.isOver) return
-      other.heard.push(copy)
+      if (this.isDead || other.isDead || other.isClosed) return
+      other.receivedFrames.push(copy)
       other.#events.frame(copy)
     }
     this.#network.later(() => other.#tab.arrival(arrive))
@@ -260,10 +260,11 @@ export class MemoryEnd implements Channel {
   }
 
   signal(signal: ChannelSignal): void {
-    if (signal.type === 'candidate' || this.isOver) return
-    const other = this.#network.ends[endOf(signal.sdp)]
+    if (signal.type === 'candidate' || this.isClosed) return
+    const other = this.#network.ends[endpointOf(signal.sdp)]
     if (other === undefined) return
-    if (signal.type === 'offer') this.#network.later(() => !this.isOver && this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
+    if (signal.type === 'offer')
+      this.#network.later(() => !this.isClosed && this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
     else if (this.#canConnect(other)) this.#join(other)
   }
 
@@ -272,8 +273,8 @@ export class MemoryEnd implements Channel {
   }
 
   destroy(): void {
-    if (this.isOver) return
-    this.isOver = true
+    if (this.isClosed) return
+    this.isClosed = true
     const other = this.#other
     if (other !== null && !this.isDead) this.#network.later(() => other.close())
   }
@@ -282,19 +283,19 @@ export class MemoryEnd implements Channel {
 
   /** The browser closes the connection. */
   close(): void {
-    if (this.isOver) return
-    this.isOver = true
+    if (this.isClosed) return
+    this.isClosed = true
     this.#events.closed()
   }
 
   #canConnect(other: MemoryEnd): boolean {
     const [here, there] = [this.#tab.tab, other.#tab.tab]
-    return !this.#network.isBlocked && this.#network.hears(here, there) && this.#network.hears(there, here)
+    return !this.#network.isBlocked && this.#network.canReceive(here, there) && this.#network.canReceive(there, here)
   }
 
   #join(other: MemoryEnd): void {
     this.#other = other
     other.#other = this
-    for (const end of [this, other]) this.#network.later(() => !end.isOver && end.#events.opened())
+    for (const end of [this, other]) this.#network.later(() => !end.isClosed && end.#events.opened())
   }
 }

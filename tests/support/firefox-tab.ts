@@ -11,7 +11,7 @@ export class FirefoxTab extends WatchedTab {
     this.#page = page
     page.on('pageerror', (error) => this.problems.push(`error: ${String(error)}`))
     page.on('console', (message) => message.type() === 'error' && this.problems.push(`console: ${message.text()}`))
-    page.on('close', () => this.gone())
+    page.on('close', () => this.markGone())
   }
 
   get machine(): object {

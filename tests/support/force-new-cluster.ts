@@ -3,7 +3,7 @@ import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** The cluster panel offers the button at once, so this opens the panel if the page does not show the button yet. */
-export async function goOn(tab: Tab): Promise<void> {
+export async function forceNewCluster(tab: Tab): Promise<void> {
   const question = tab.page.getByRole('button', { name: /^Go on without/ })
   if (!(await question.first().isVisible())) await tab.cluster.click()
   await question.first().click()

@@ -2,12 +2,12 @@
 import type { Page } from 'playwright-core'
 
 /** With a `fileName`, the text is dropped or pasted as a file of that name. */
-export function handOver(page: Page, kind: 'drop' | 'paste', text: string, fileName = ''): Promise<void> {
-  return fileName === '' ? handOverAll(page, kind, text, {}) : handOverAll(page, kind, '', { [fileName]: text })
+export function dropOrPaste(page: Page, kind: 'drop' | 'paste', text: string, fileName = ''): Promise<void> {
+  return fileName === '' ? dropOrPasteAll(page, kind, text, {}) : dropOrPasteAll(page, kind, '', { [fileName]: text })
 }
 
 /** `files` maps file names to their text or bytes. */
-export function handOverAll(
+export function dropOrPasteAll(
   page: Page,
   kind: 'drop' | 'paste',
   text: string,

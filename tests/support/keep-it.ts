@@ -3,7 +3,7 @@ import type { Scenario } from './environment.ts'
 import type { Tab } from './tab.ts'
 
 /** Presses Keep in the Share sheet, and resolves when the sheet shows `answer`. */
-export async function keepIt(tab: Tab, answer = 'This server keeps the list, too'): Promise<void> {
+export async function enableKeeper(tab: Tab, answer = 'This server keeps the list, too'): Promise<void> {
   await tab.page.getByRole('button', { name: 'Share' }).click()
   const sheet = tab.page.getByRole('dialog', { name: 'Share' })
   await sheet.getByRole('button', { name: 'Keep it on this server, too' }).click()

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { build } from 'vite'
-import { mintTab } from '../../shared/mesh/tab-id.ts'
+import { generateTabId } from '../../shared/mesh/tab-id.ts'
 import { simplePeer } from '../../scripts/simple-peer.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { mintSecret } from '../../shared/wire/share-link.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
 import type { TransportTab, TransportEnvironment } from '../contract/watched.ts'
 import { startChromium, type Machine } from './browser.ts'
 import type { Probe } from './mesh-page/page.ts'
@@ -70,7 +70,7 @@ export const bytesOf = (text: string): string => Buffer.from(text).toString('bas
 /** Tabs of one list, each a page with only a mesh. */
 export class PageEnvironment implements TransportEnvironment {
   readonly #site: MeshSite
-  readonly secret = mintSecret(randomBytes(16))
+  readonly secret = createSecret(randomBytes(16))
   readonly keys = keysOf(this.secret)
   readonly pages = new Map<string, Page>()
   readonly problems: string[] = []
@@ -85,7 +85,7 @@ export class PageEnvironment implements TransportEnvironment {
   }
 
   id(place: number): string {
-    return mintTab(this.keys.signalKey, new Uint8Array(12).fill(place))
+    return generateTabId(this.keys.signalKey, new Uint8Array(12).fill(place))
   }
 
   async open(port = this.#site.server.port): Promise<PageTab> {
@@ -99,7 +99,7 @@ export class PageEnvironment implements TransportEnvironment {
   }
 
   /** Opens a tab and sets its hello, so that it connects to the others. */
-  async greeting(port?: number): Promise<PageTab> {
+  async openWithHello(port?: number): Promise<PageTab> {
     const tab = await this.open(port)
     await tab.call('setHello', bytesOf('hello'))
     return tab
@@ -131,4 +131,4 @@ export async function until(tab: PageTab, matches: (event: TransportEvent) => bo
 
 export const isUp = (other: { readonly id: string }) => (event: TransportEvent) => event.type === 'up' && event.tab === other.id
 export const isSignaling = (state: 'up' | 'down') => (event: TransportEvent) => event.type === 'signaling' && event.state === state
-export const hears = (text: string) => (event: TransportEvent) => event.type === 'message' && event.message === bytesOf(text)
+export const isMessage = (text: string) => (event: TransportEvent) => event.type === 'message' && event.message === bytesOf(text)

@@ -1,7 +1,7 @@
 /** A tab without a page, in this process: a real client and real signaling, with storage in memory. */
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
-import { meshInNode } from '../../shared/adapters/headless-mesh.ts'
-import { introducedAt } from '../../shared/adapters/signaling-client.ts'
+import { openHeadlessMesh } from '../../shared/adapters/headless-mesh.ts'
+import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import { newTab } from '../../client/network/lazy-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { neverOpens } from '../../shared/adapters/null-channel.ts'
@@ -43,7 +43,7 @@ export class NodeBrowser {
   }
 
   /** Creates a list with these items and returns its secret. */
-  async found(...items: readonly string[]): Promise<string> {
+  async createList(...items: readonly string[]): Promise<string> {
     const created = await createList(
       this.ports(),
       'Camping',
@@ -57,7 +57,7 @@ export class NodeBrowser {
   async open(secret: string): Promise<NodeTab> {
     const { clock } = this
     const { openChannel = neverOpens, restAfter } = this.#options
-    const introduceBy = introducedAt(this.#address, clock)
+    const introduceBy = signalingAt(this.#address, clock)
     const changes = new Set<() => void>()
     const visibility = { isSeen: true }
     const opened = await openLink(
@@ -65,7 +65,7 @@ export class NodeBrowser {
         secret,
         ports: this.ports(),
         newTab,
-        connect: (tab, keys) => meshInNode(tab, keys, { clock, introduceBy, isInServer: false, openChannel }),
+        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock, introduceBy, isInServer: false, openChannel }),
         watch: () => () => {},
         settings: SETTINGS,
         replication: REPLICA,

@@ -11,7 +11,7 @@ interface OfflineEnvironment {
   serve(this: void, dist: string | null): Promise<void>
 }
 
-export function offlineStage(): OfflineEnvironment {
+export function offlineEnvironment(): OfflineEnvironment {
   let server: Awaited<ReturnType<typeof startServer>>
   const environment = new TestEnvironment(
     async () => {
@@ -29,6 +29,7 @@ export function offlineStage(): OfflineEnvironment {
 }
 
 /** The errors that browsers log while the server is down. */
-export const AWAY = /ERR_CONNECTION|Failed to load resource|WebSocket (?:connection|is already in CLOSING)|fetching the script/
+export const SERVER_DOWN_ERRORS =
+  /ERR_CONNECTION|Failed to load resource|WebSocket (?:connection|is already in CLOSING)|fetching the script/
 
-export const stored = (tab: Tab) => tab.page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+export const untilPageCached = (tab: Tab) => tab.page.waitForFunction(() => navigator.serviceWorker.controller !== null)

@@ -78,18 +78,18 @@ export class RecordedTakes {
   history(added: readonly ConsoleItem[]): History {
     const history = new History()
     for (const { id, text, revision } of added) {
-      history.asked(id, { type: 'add', after: null, text })
-      history.told(id, { ok: true, id, revision, overwrote: false })
+      history.recordCall(id, { type: 'add', after: null, text })
+      history.recordResult(id, { ok: true, id, revision, overwrote: false })
     }
     const calls = new Map<RecordedRead, number>()
     const events: Event[] = [
       ...this.takes.flatMap(({ id, command, result, called, returned }): Event[] => [
-        [called, () => history.asked(id, command)],
-        [returned, () => history.told(id, result)],
+        [called, () => history.recordCall(id, command)],
+        [returned, () => history.recordResult(id, result)],
       ]),
       ...this.looks.flatMap((look): Event[] => [
         [look.called, () => calls.set(look, history.now())],
-        [look.returned, () => history.saw(look.item, seenOf(look.seen), { called: calls.get(look)!, at: 0 })],
+        [look.returned, () => history.recordRead(look.item, seenOf(look.seen), { called: calls.get(look)!, at: 0 })],
       ]),
     ]
     for (const [, happens] of events.toSorted(([one], [other]) => one - other)) happens()

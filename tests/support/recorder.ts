@@ -48,7 +48,9 @@ export class Recorder {
       case 'send':
         return transport.send(args[0] as string, decodeMessage(args[1] as string), args[2] === true)
       case 'farewell':
-        return transport.farewell((args[0] as readonly [string, string][]).map(([tab, message]) => ({ tab, message: decodeMessage(message) })))
+        return transport.farewell(
+          (args[0] as readonly [string, string][]).map(([tab, message]) => ({ tab, message: decodeMessage(message) })),
+        )
       case 'refuse':
         return transport.refuse(args[0] as string, args[1] as string)
       case 'cut':

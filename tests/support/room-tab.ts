@@ -55,7 +55,7 @@ export class RoomTab {
     )
   }
 
-  look(): Promise<Pick<SomeRoom, 'state' | 'people' | 'waiting' | 'link'>> {
+  view(): Promise<Pick<SomeRoom, 'state' | 'people' | 'waiting' | 'link'>> {
     return this.page.evaluate(() => ({ state: room.state, people: room.people, waiting: room.waiting, link: room.link }))
   }
 
@@ -65,7 +65,7 @@ export class RoomTab {
 }
 
 /** An app's own HTTP server with signaling attached, and the browsers that open the app. */
-export class RoomStage {
+export class RoomEnvironment {
   /** The URL from which the pages import the library. By default their own server. */
   library = '/flotilla/room.js'
   readonly #machines = new Map<string, Machine>()

@@ -4,7 +4,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 type RecordingGlobal = typeof globalThis & { said?: Set<string> }
 
 /** Starts recording in all pages that this browser loads from now on. */
-export const keepWords = (context: BrowserContext): Promise<unknown> =>
+export const recordNotices = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => {
     const said = new Set<string>()
     Object.assign(globalThis, { said })
@@ -13,4 +13,4 @@ export const keepWords = (context: BrowserContext): Promise<unknown> =>
   })
 
 /** The recorded texts, one per line. */
-export const wordsOf = (page: Page): Promise<string> => page.evaluate(() => [...(globalThis as RecordingGlobal).said!].join('\n'))
+export const recordedNotices = (page: Page): Promise<string> => page.evaluate(() => [...(globalThis as RecordingGlobal).said!].join('\n'))

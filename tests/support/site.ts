@@ -21,7 +21,7 @@ export interface Site {
 }
 
 /** A server in a separate process, as `npm start` runs it, so that it can be killed. */
-export interface SiteApart extends Site {
+export interface SiteProcess extends Site {
   /** Kills the server with SIGKILL, so its sockets are not closed gracefully. */
   kill(): Promise<void>
   /** Stops the server if it is running and starts it on the same port. SIGTERM allows a graceful shutdown. */
@@ -42,12 +42,12 @@ interface Place {
 }
 
 /** Starts the server in a child process. `settings` are the environment variables of docs/running.md. */
-export async function serveSiteApart(
+export async function serveSiteProcess(
   settings: Readonly<Record<string, string>> = {},
   { host, port: wanted, within }: Place = { host: 'localhost', port: 0, within: [] },
-): Promise<SiteApart> {
+): Promise<SiteProcess> {
   const dist = await builtPage()
-  const start = (port: number) => startApart(dist, port, host, within, settings)
+  const start = (port: number) => spawnServer(dist, port, host, within, settings)
   let { child, port } = await start(wanted)
   const end = async (how: 'SIGTERM' | 'SIGKILL'): Promise<void> => {
     if (child.exitCode !== null || child.signalCode !== null) return
@@ -67,9 +67,9 @@ export async function serveSiteApart(
 }
 
 /** Starts a server process with the keeper enabled, in a temporary data folder. */
-export async function serveKeeper(settings: Readonly<Record<string, string>> = {}, place?: Place): Promise<SiteApart> {
+export async function serveKeeper(settings: Readonly<Record<string, string>> = {}, place?: Place): Promise<SiteProcess> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
-  const site = await serveSiteApart({ KEEP: join(folder, 'lists'), ...settings }, place)
+  const site = await serveSiteProcess({ KEEP: join(folder, 'lists'), ...settings }, place)
   return {
     ...site,
     async close() {
@@ -90,7 +90,7 @@ export function emptyPage(): string {
  * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment variables of
  * docs/running.md.
  */
-export async function startApart(
+export async function spawnServer(
   dist: string,
   port: number,
   host = 'localhost',

@@ -14,8 +14,8 @@ export class Tab extends WatchedTab {
     page.on('console', (message) => message.type() === 'error' && this.problems.push(`console: ${message.text()}`))
     page.on('request', (request) => this.requests.push(request.url()))
     page.on('websocket', (socket) => this.requests.push(socket.url()))
-    page.on('close', () => this.gone())
-    page.on('crash', () => this.gone())
+    page.on('close', () => this.markGone())
+    page.on('crash', () => this.markGone())
   }
 
   get context(): BrowserContext {
@@ -28,7 +28,7 @@ export class Tab extends WatchedTab {
 
   // Creates a list from the front page.
 
-  async found(name: string): Promise<void> {
+  async createList(name: string): Promise<void> {
     const field = this.page.getByRole('textbox', { name: 'Name a new list' })
     await field.fill(name)
     await field.press('Enter')
@@ -87,10 +87,9 @@ export class Tab extends WatchedTab {
   }
 
   /** The notice that contains this text. */
-  slip(text: string | RegExp): Locator {
+  notice(text: string | RegExp): Locator {
     return this.page.getByRole('status').filter({ hasText: text })
   }
-
 
   async reload(): Promise<void> {
     await this.page.reload()

@@ -61,7 +61,7 @@ export abstract class WatchedTab {
     return this.#page.url()
   }
 
-  protected gone(): void {
+  protected markGone(): void {
     this.#isGone = true
   }
 
@@ -100,7 +100,7 @@ export abstract class WatchedTab {
   }
 
   /** Submits edits `prefix 1`, `prefix 2` and so on until `stopLoad`, with several in flight. Agreed ones are collected in `agreed`. */
-  async pour(prefix: string): Promise<void> {
+  async startLoad(prefix: string): Promise<void> {
     if (!this.#isCallbackExposed) await this.#page.exposeFunction('agreed', (text) => void this.agreed.push(text))
     this.#isCallbackExposed = true
     await this.#page.evaluate(
@@ -121,7 +121,7 @@ export abstract class WatchedTab {
     )
   }
 
-  stopPouring(): Promise<void> {
+  stopLoad(): Promise<void> {
     return this.#page.evaluate(() => {
       if (window.poured !== undefined) window.poured.isOver = true
     }, null)

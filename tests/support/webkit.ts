@@ -38,7 +38,9 @@ export class WebKit {
     const url = `http://127.0.0.1:${port}/session`
     const binary = BROWSERS.find((path) => existsSync(path))
     const wanted = { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } }
-    const { sessionId } = (await retryUntilListening(() => call('POST', url, { capabilities: { alwaysMatch: wanted } }))) as { sessionId: string }
+    const { sessionId } = (await retryUntilListening(() => call('POST', url, { capabilities: { alwaysMatch: wanted } }))) as {
+      sessionId: string
+    }
     return new WebKit(screen, driver, `${url}/${sessionId}`)
   }
 

@@ -1,6 +1,6 @@
 /** The keeper's status on the page, and the Keep and Stop buttons. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
-import { OnServer } from '../../client/tab/keeper-request.ts'
+import { KeeperControl } from '../../client/tab/keeper-request.ts'
 import type { KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 
 beforeEach(() => void vi.stubGlobal('isSecureContext', true))
@@ -19,28 +19,28 @@ function pageWith(keepStatus: KeepStatus) {
       return server.refusal
     })
   const requests = { keep: request(true), stop: request(false), isRecovering: false }
-  const copy = new OnServer({ server, client: { status }, requests, changed() {} })
-  const shown = (...tabs: Parameters<OnServer['update']>[0]) => copy.look(tabs, true)?.is
+  const copy = new KeeperControl({ server, client: { status }, requests, changed() {} })
+  const shown = (...tabs: Parameters<KeeperControl['update']>[0]) => copy.update(tabs, true)?.is
   return { server, status, requests, copy, shown }
 }
 
 test('K10: in a tab without the list, Keep and Stop switch the status at once, and refusals are shown as problems', async () => {
   const { server, copy } = pageWith({ keeps: false })
-  expect(copy.look([], false)).toEqual({ is: 'off', problem: null })
-  await copy.ask(true)
-  expect(copy.look([], false)).toEqual({ is: 'on', problem: null })
-  await copy.ask(false)
-  expect(copy.look([], false)).toEqual({ is: 'off', problem: null })
+  expect(copy.update([], false)).toEqual({ is: 'off', problem: null })
+  await copy.request(true)
+  expect(copy.update([], false)).toEqual({ is: 'on', problem: null })
+  await copy.request(false)
+  expect(copy.update([], false)).toEqual({ is: 'off', problem: null })
   server.refusal = 'not-stored'
-  await copy.ask(true)
-  expect(copy.look([], false)).toEqual({ is: 'off', problem: 'failed' })
-  await copy.ask(false)
-  expect(copy.look([], false)).toEqual({ is: 'off', problem: 'notDeleted' })
+  await copy.request(true)
+  expect(copy.update([], false)).toEqual({ is: 'off', problem: 'failed' })
+  await copy.request(false)
+  expect(copy.update([], false)).toEqual({ is: 'off', problem: 'notDeleted' })
 })
 
 test('K10: after Keep, the status is coming until the keeper leads and could commit alone', async () => {
   const { copy, shown } = pageWith({ keeps: false })
-  await copy.ask(true)
+  await copy.request(true)
   const leader = { ...phone, role: 'leader', voter: true }
   expect(shown(leader)).toBe('coming')
   expect(shown(leader, { ...keeper, role: 'follower', voter: false })).toBe('coming')
@@ -54,7 +54,7 @@ test('K12: the status is lost if the list waits for a keeper that the server no 
   status.majority = false
   expect(shown(phone, { ...missing, device: 'phone' })).toBe('off')
   expect(shown(phone, missing, { ...missing, id: 'other node', device: 'phone' })).toBe('lost')
-  await copy.ask(true)
+  await copy.request(true)
   expect(requests.keep).toHaveBeenCalledWith([missing.id])
 })
 
@@ -68,7 +68,7 @@ test('K10: the status is stuck for a connected keeper without a majority, and aw
 test('K12: Stop gives up the nodes of connected and missing keepers, and the status is going during the hand-over', async () => {
   const { requests, copy, shown } = pageWith({ keeps: true, decidedAt: 1 })
   shown(phone, keeper, missing)
-  await copy.ask(false)
+  await copy.request(false)
   expect(requests.stop).toHaveBeenCalledWith([missing.id, 'node'])
   expect(shown(phone, keeper)).toBe('going')
 })
@@ -81,5 +81,5 @@ test('K10: a keeper on another computer is not shown as this server', () => {
 
 test('K10: a page on plain http offers no Stop, which would send the secret unencrypted', () => {
   vi.stubGlobal('isSecureContext', false)
-  expect(pageWith({ keeps: true }).copy.look([phone, keeper], true)).toEqual({ is: 'on', problem: null, isReadOnly: true })
+  expect(pageWith({ keeps: true }).copy.update([phone, keeper], true)).toEqual({ is: 'on', problem: null, isReadOnly: true })
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Status } from '../../shared/host/status.ts'
 import { canSpare, leaveList } from '../../client/tab/leave-list.ts'
 import { add } from '../supervisor/replicas.ts'
-import { Scene, texts } from '../supervisor/fixture.ts'
+import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
 const progress = { state: 'stream', matchIndex: 9, nextIndex: 10, inFlight: 0, bytesInFlight: 0, windowBytes: 1, roundTripMs: 1 }
 const other = { node: 'b', voter: true, progress }
@@ -28,12 +28,12 @@ test.each([
 ])('K7: canSpare %s', (_, differs, expected) => expect(canSpare({ ...STATUS, ...differs } as unknown as Status)).toBe(expected))
 
 test("K7, G7: a browser that forced its own cluster leaves the list only after that cluster's changes are merged", async () => {
-  const fixture = await Scene.open(30)
+  const fixture = await BrowsersFixture.open(30)
   const { laptop, phone } = await fixture.twoVoters()
   fixture.laptop.net.get('a')!.cut(['b', 'c'])
   await fixture.until(() => phone.canForceNewCluster)
   await phone.forceNewCluster()
-  await fixture.give(phone, add('salt'))
+  await fixture.submit(phone, add('salt'))
   phone.leave()
   await fixture.until(() => laptop.status.voters.length === 1)
 
@@ -46,5 +46,5 @@ test("K7, G7: a browser that forced its own cluster leaves the list only after t
   fixture.phone.storage.journals.clear()
   await fixture.pass(5_000)
   expect(texts(laptop).toSorted()).toEqual(['milk', 'salt'])
-  expect(await fixture.give(laptop, add('tea'))).toMatchObject({ ok: true })
+  expect(await fixture.submit(laptop, add('tea'))).toMatchObject({ ok: true })
 })

@@ -3,7 +3,7 @@ import { isOlderMember } from '../../client/tab/open-list.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
 import type { NodeId } from '../../shared/raft/types.ts'
 import { encodeHello } from '../../shared/wire/hello.ts'
-import { Scene } from '../host/fixture.ts'
+import { HostFixture } from '../host/fixture.ts'
 
 const hello = (...nodes: readonly NodeId[]): Uint8Array =>
   encodeHello({
@@ -19,7 +19,7 @@ const hello = (...nodes: readonly NodeId[]): Uint8Array =>
     late: false,
   })
 
-const [ours] = new Scene('n1').host.hosted as readonly [RaftNode]
+const [ours] = new HostFixture('n1').host.hosted as readonly [RaftNode]
 
 test('a tab of an older build is admitted only if it hosts a member of the list', () => {
   expect(isOlderMember(ours, hello('n9', 'n2'))).toBe(true)

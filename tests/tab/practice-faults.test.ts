@@ -4,7 +4,7 @@ import { Faults } from '../../client/tab/practice-faults.ts'
 import type { TransportListener } from '../../shared/host/ports.ts'
 import { encodeFaults, encodeWatch, type TabFaults } from '../../shared/wire/trace-frames.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
-import { CLUSTER, first, Scene } from '../host/fixture.ts'
+import { CLUSTER, first, HostFixture } from '../host/fixture.ts'
 
 const FREE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 const MESSAGE = Uint8Array.of(0, 1, 2)
@@ -134,8 +134,8 @@ test('after the user ends the faults, the panel is ignored until it has been sil
 })
 
 test('a host without fault injection counts a faults frame as unknown and keeps running', async () => {
-  const fixture = new Scene('n1')
-  fixture.meet('t2', CLUSTER, first('n2'))
+  const fixture = new HostFixture('n1')
+  fixture.connect('t2', CLUSTER, first('n2'))
   await fixture.pass(400)
   const term = fixture.term!
   fixture.listener.message('t2', encodeFaults({ cluster: CLUSTER, by: 'Ana', cut: ['t2'], paused: true, slow: 1_000, lose: 100 }))

@@ -46,13 +46,19 @@ describe('export formats', () => {
     expect(read('a.md', asMarkdown('Trip', items))).toEqual(items)
   })
 
-  test.each(['x 2026-01-01 Trip', '["Trip"]', '* TODO Trip'])('a text export of a list named %j is not mistaken for another app’s format', (name) => {
-    expect(listsIn('a.txt', asText(name, ITEMS))).toEqual([{ name, items: ITEMS }])
-  })
+  test.each(['x 2026-01-01 Trip', '["Trip"]', '* TODO Trip'])(
+    'a text export of a list named %j is not mistaken for another app’s format',
+    (name) => {
+      expect(listsIn('a.txt', asText(name, ITEMS))).toEqual([{ name, items: ITEMS }])
+    },
+  )
 
-  test.each(['@home', '=SUM(A1)', '+1', '-5 °C'])('the chat format quotes the list name %s, so that a spreadsheet does not evaluate it', (name) => {
-    expect(asMessage(name, []).split('\n')).toEqual([`“${name}”`])
-  })
+  test.each(['@home', '=SUM(A1)', '+1', '-5 °C'])(
+    'the chat format quotes the list name %s, so that a spreadsheet does not evaluate it',
+    (name) => {
+      expect(asMessage(name, []).split('\n')).toEqual([`“${name}”`])
+    },
+  )
 
   test('the chat format has the list name and one checkbox line per item', () => {
     expect(asMessage('Trip', [ITEMS[0]!, ITEMS[4]!, ITEMS[5]!])).toBe('Trip\n☐ Tent, *the big one*\n☐ Two\n   lines\n☑ C:\\files')

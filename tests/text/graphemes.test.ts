@@ -23,7 +23,7 @@ describe.each([
   })
 
   test('truncates and counts text by whole graphemes', async () => {
-    const { charactersFrom, fitting } = await load(segments)
+    const { charactersFrom, truncateToFit: fitting } = await load(segments)
     expect(fitting(`ab${FAMILY}c`, 9)).toBe('ab')
     expect(fitting(`ab${FAMILY}c`, 10)).toBe(`ab${FAMILY}`)
     expect(charactersFrom('🍎'.repeat(1_001), 2_000)).toBe(1)

@@ -52,37 +52,45 @@ test('the add field covers the remarks of rows that scroll behind it', { timeout
   expect(covered).toEqual({ isBehind: true, seen: false })
 })
 
-test.each(['en-US', 'ar-EG'])("an item's text starts next to its checkbox in any script, with locale %s", { timeout: TEST_MS }, async (locale) => {
-  const page = await openPage('state=list', false, locale)
-  await page.evaluate(() => {
-    const texts = ['קנה חלב', 'Milk', 'حليب']
-    window.fake.remote(() => texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, standing: { is: 'agreed' } })))
-  })
-  await page.getByRole('checkbox', { name: 'Milk' }).waitFor()
-  const gaps = () =>
-    page.locator('[data-item]').evaluateAll((rows) =>
-      rows.map((row) => {
-        const range = document.createRange()
-        range.selectNodeContents(row.querySelector('.text > span')!)
-        const [words, box] = [range.getBoundingClientRect(), row.querySelector('.check i')!.getBoundingClientRect()]
-        return Math.round(Math.max(words.left - box.right, box.left - words.right))
-      }),
-    )
-  await expect.poll(gaps).toHaveLength(3)
-  expect((await gaps()).filter((gap) => gap > 24)).toEqual([])
-})
+test.each(['en-US', 'ar-EG'])(
+  "an item's text starts next to its checkbox in any script, with locale %s",
+  { timeout: TEST_MS },
+  async (locale) => {
+    const page = await openPage('state=list', false, locale)
+    await page.evaluate(() => {
+      const texts = ['קנה חלב', 'Milk', 'حليب']
+      window.fake.remote(() => texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, standing: { is: 'agreed' } })))
+    })
+    await page.getByRole('checkbox', { name: 'Milk' }).waitFor()
+    const gaps = () =>
+      page.locator('[data-item]').evaluateAll((rows) =>
+        rows.map((row) => {
+          const range = document.createRange()
+          range.selectNodeContents(row.querySelector('.text > span')!)
+          const [words, box] = [range.getBoundingClientRect(), row.querySelector('.check i')!.getBoundingClientRect()]
+          return Math.round(Math.max(words.left - box.right, box.left - words.right))
+        }),
+      )
+    await expect.poll(gaps).toHaveLength(3)
+    expect((await gaps()).filter((gap) => gap > 24)).toEqual([])
+  },
+)
 
-test('Escape in the add field focuses the last row, and C moves the focus to the cluster panel and back', { timeout: TEST_MS }, async () => {
-  const page = await openPage('state=list')
-  const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null)
-  const last = await page.locator('[data-item] input').last().getAttribute('aria-label')
-  await page.getByRole('textbox', { name: 'Add an item' }).press('Escape')
-  expect(await focused()).toBe(last)
-  await page.keyboard.press('ArrowUp')
-  const before = await focused()
-  expect([null, last]).not.toContain(before)
-  await page.keyboard.press('c')
-  await expect.poll(focused).toBe('Cluster')
-  await page.keyboard.press('c')
-  await expect.poll(focused).toBe(before)
-})
+test(
+  'Escape in the add field focuses the last row, and C moves the focus to the cluster panel and back',
+  { timeout: TEST_MS },
+  async () => {
+    const page = await openPage('state=list')
+    const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null)
+    const last = await page.locator('[data-item] input').last().getAttribute('aria-label')
+    await page.getByRole('textbox', { name: 'Add an item' }).press('Escape')
+    expect(await focused()).toBe(last)
+    await page.keyboard.press('ArrowUp')
+    const before = await focused()
+    expect([null, last]).not.toContain(before)
+    await page.keyboard.press('c')
+    await expect.poll(focused).toBe('Cluster')
+    await page.keyboard.press('c')
+    await expect.poll(focused).toBe(before)
+  },
+)

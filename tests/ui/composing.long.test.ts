@@ -70,48 +70,51 @@ describe('IME composition', { timeout: TEST_MS }, () => {
     expect(await box().inputValue()).toBe('')
   })
 
-  test.each(['an item', 'an open line'] as const)('an IME composition in %s survives remote moves and edits, and its text is inserted once', async (where) => {
-    await open('many=100')
-    await page.getByText('Item number 9', { exact: true }).click()
-    await page.keyboard.press('End')
-    if (where === 'an open line') await page.keyboard.press('Enter')
-    const cdp: CDPSession = await page.context().newCDPSession(page)
-    await page.evaluate(() => {
-      Object.assign(window, { ended: 0 })
-      document.addEventListener('compositionend', () => (window as unknown as { ended: number }).ended++, true)
-    })
-    await cdp.send('Input.imeSetComposition', { text: 'にほ', selectionStart: 2, selectionEnd: 2 })
-    const change = (does: string) =>
-      page.evaluate((does) => {
-        const rope = (id: string): Item => ({ id, text: id, revision: 1, done: false, standing: { is: 'agreed' } })
-        window.fake.remote((items) => {
-          const edited = items.find((item) => item.id === 'm.8')!
-          const rest = items.filter((item) => item !== edited)
-          if (does === 'surround') return [rope('r.1'), ...items.flatMap((item) => [item, rope(`r.${item.id}`)])]
-          if (does === 'to the top') return [edited, ...rest]
-          if (does === 'to the end') return [...rest, edited]
-          if (does === 'turn') return items.toReversed()
-          return items.map((item) => (item === edited ? { ...item, done: true, text: 'Dark bread', revision: 2 } : item))
-        })
-      }, does)
-    for (const does of ['surround', 'to the top', 'edit and tick', 'turn', 'to the end']) {
-      await change(does)
-      await frames()
-    }
-    expect(await page.evaluate(() => (window as unknown as { ended: number }).ended)).toBe(0)
-    await cdp.send('Input.insertText', { text: '日本' })
-    expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
-    // Once the composition has ended, the rows take the list's real order.
-    const orders = () =>
-      page.evaluate(() => {
-        const { screen } = window.fake
-        const items = screen.at === 'list' && 'items' in screen.view.list ? screen.view.list.items : []
-        return {
-          seen: items.map((item) => item.id),
-          drawn: [...document.querySelectorAll<HTMLElement>('[data-item]')].map((row) => row.dataset['item']),
-        }
+  test.each(['an item', 'an open line'] as const)(
+    'an IME composition in %s survives remote moves and edits, and its text is inserted once',
+    async (where) => {
+      await open('many=100')
+      await page.getByText('Item number 9', { exact: true }).click()
+      await page.keyboard.press('End')
+      if (where === 'an open line') await page.keyboard.press('Enter')
+      const cdp: CDPSession = await page.context().newCDPSession(page)
+      await page.evaluate(() => {
+        Object.assign(window, { ended: 0 })
+        document.addEventListener('compositionend', () => (window as unknown as { ended: number }).ended++, true)
       })
-    await expect.poll(async () => (await orders()).drawn).toEqual((await orders()).seen)
-    expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
-  })
+      await cdp.send('Input.imeSetComposition', { text: 'にほ', selectionStart: 2, selectionEnd: 2 })
+      const change = (does: string) =>
+        page.evaluate((does) => {
+          const rope = (id: string): Item => ({ id, text: id, revision: 1, done: false, standing: { is: 'agreed' } })
+          window.fake.remote((items) => {
+            const edited = items.find((item) => item.id === 'm.8')!
+            const rest = items.filter((item) => item !== edited)
+            if (does === 'surround') return [rope('r.1'), ...items.flatMap((item) => [item, rope(`r.${item.id}`)])]
+            if (does === 'to the top') return [edited, ...rest]
+            if (does === 'to the end') return [...rest, edited]
+            if (does === 'turn') return items.toReversed()
+            return items.map((item) => (item === edited ? { ...item, done: true, text: 'Dark bread', revision: 2 } : item))
+          })
+        }, does)
+      for (const does of ['surround', 'to the top', 'edit and tick', 'turn', 'to the end']) {
+        await change(does)
+        await frames()
+      }
+      expect(await page.evaluate(() => (window as unknown as { ended: number }).ended)).toBe(0)
+      await cdp.send('Input.insertText', { text: '日本' })
+      expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
+      // Once the composition has ended, the rows take the list's real order.
+      const orders = () =>
+        page.evaluate(() => {
+          const { screen } = window.fake
+          const items = screen.at === 'list' && 'items' in screen.view.list ? screen.view.list.items : []
+          return {
+            seen: items.map((item) => item.id),
+            drawn: [...document.querySelectorAll<HTMLElement>('[data-item]')].map((row) => row.dataset['item']),
+          }
+        })
+      await expect.poll(async () => (await orders()).drawn).toEqual((await orders()).seen)
+      expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
+    },
+  )
 })

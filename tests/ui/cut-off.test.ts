@@ -1,8 +1,8 @@
 /** On a practice list, a simulated partition leaves the peer links up. The header must count only the tabs on its own side. */
 import { expect, test } from 'vitest'
-import { fleetOf, statusIn } from '../../client/state/cluster-view.ts'
+import { clusterViewOf, statusIn } from '../../client/state/cluster-view.ts'
 import { People } from '../../client/state/people.ts'
-import { fleetWords } from '../../client/ui/messages/cluster.ts'
+import { clusterStatusText } from '../../client/ui/messages/cluster.ts'
 
 const NODES = ['a', 'b', 'c', 'd', 'e']
 const hello = (node: string) => ({ person: { id: node, name: node }, votes: true, hosted: [{ node }], machine: node, cluster: 'one' })
@@ -34,7 +34,7 @@ function header(cut: readonly string[], voters = NODES): string {
     pending: 0,
   }
   const open = { client: { host, status }, faults: { cut }, wayTo: () => 'straight', obstacle: () => null } as never
-  return fleetWords(fleetOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
+  return clusterStatusText(clusterViewOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
 }
 
 test('during a simulated partition, the header counts only the tabs on its own side as in touch', () => {

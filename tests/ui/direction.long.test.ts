@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
-import { leftToTranslators } from './translator.ts'
+import { translatableUserText } from './translator.ts'
 
 const openPage = galleryPages()
 const HEBREW = 'קנה חלב 3% (2 ליטר).'
@@ -80,13 +80,13 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
 
   test('item texts, list names and user names are excluded from browser translation in every state', async () => {
     const page = await withHebrew()
-    expect(await leftToTranslators(page, [HEBREW, 'Water filter', 'Sunscreen', 'רשימת קניות'])).toEqual([])
+    expect(await translatableUserText(page, [HEBREW, 'Water filter', 'Sunscreen', 'רשימת קניות'])).toEqual([])
     for (const state of await page.evaluate(() => Object.keys(window.screens))) {
       await page.evaluate((state) => {
         window.fake.show(window.screens[state]!())
         return new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
       }, state)
-      expect(await leftToTranslators(page, ['Ana', 'Ben', 'Chi', 'Dov', 'Island weekend']), state).toEqual([])
+      expect(await translatableUserText(page, ['Ana', 'Ben', 'Chi', 'Dov', 'Island weekend']), state).toEqual([])
     }
   })
 

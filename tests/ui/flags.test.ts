@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { flagOf, flagsOf, HUES, PATTERNS } from '../../client/flags.ts'
-import { calledBy } from '../../client/i18n/default-names.ts'
+import { displayName } from '../../client/i18n/default-names.ts'
 
 const people = Array.from({ length: 64 }, (_, i) => `person-${i}`)
 
@@ -33,7 +33,7 @@ describe('UI 4 flags', () => {
   })
 
   test('a user without a name is named after the hue of their flag', () => {
-    expect(calledBy('  ', { hue: 'plum', pattern: 'disc' })).toBe('Plum')
-    expect(calledBy(' Ben ', { hue: 'plum', pattern: 'disc' })).toBe('Ben')
+    expect(displayName('  ', { hue: 'plum', pattern: 'disc' })).toBe('Plum')
+    expect(displayName(' Ben ', { hue: 'plum', pattern: 'disc' })).toBe('Ben')
   })
 })

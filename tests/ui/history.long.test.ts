@@ -25,24 +25,28 @@ test('an item’s History sheet opens by keyboard, lists the changes, and return
   expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
 })
 
-test('closing the History sheet by Escape, button or outside click focuses the item, and the sheet can reopen at once', { timeout: 60_000 }, async () => {
-  const page = await openPage('state=list')
-  const item = page.getByRole('checkbox', { name: 'Tent, the big one' })
-  const closings: readonly (() => Promise<void>)[] = [
-    () => page.keyboard.press('Escape'),
-    () => sheetOf(page).getByRole('button', { name: 'Close' }).press('Enter'),
-    () => page.mouse.click(5, 5),
-  ]
-  await item.focus()
-  for (const close of [...closings, ...closings]) {
-    await page.keyboard.press('m')
-    await page.getByRole('menuitem', { name: 'History…' }).press('Enter')
-    await sheetOf(page).getByRole('button', { name: 'Bring back: Tent', exact: true }).waitFor()
-    await close()
-    await sheetOf(page).waitFor({ state: 'detached' })
-    expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
-  }
-})
+test(
+  'closing the History sheet by Escape, button or outside click focuses the item, and the sheet can reopen at once',
+  { timeout: 60_000 },
+  async () => {
+    const page = await openPage('state=list')
+    const item = page.getByRole('checkbox', { name: 'Tent, the big one' })
+    const closings: readonly (() => Promise<void>)[] = [
+      () => page.keyboard.press('Escape'),
+      () => sheetOf(page).getByRole('button', { name: 'Close' }).press('Enter'),
+      () => page.mouse.click(5, 5),
+    ]
+    await item.focus()
+    for (const close of [...closings, ...closings]) {
+      await page.keyboard.press('m')
+      await page.getByRole('menuitem', { name: 'History…' }).press('Enter')
+      await sheetOf(page).getByRole('button', { name: 'Bring back: Tent', exact: true }).waitFor()
+      await close()
+      await sheetOf(page).waitFor({ state: 'detached' })
+      expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
+    }
+  },
+)
 
 test('an earlier text can be restored from the History sheet by keyboard', { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')

@@ -2,8 +2,8 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
-import { neverIdle } from './long-gallery.ts'
-import { handOver } from '../support/hand-over.ts'
+import { holdIdleCallbacks } from './long-gallery.ts'
+import { dropOrPaste } from '../support/hand-over.ts'
 
 declare global {
   interface Window {
@@ -142,7 +142,7 @@ test('Ctrl+C copies the selected rows, including those that are not rendered', {
   expect(await copied()).toBe(all.slice(2, 6).map(asLine).join('\n'))
 
   const many = Array.from({ length: 2_000 }, (_, at) => ({ id: `m.${at}`, text: `Item ${at}`, revision: 1, done: at % 2 === 1 }))
-  await neverIdle(page)
+  await holdIdleCallbacks(page)
   await page.evaluate((many) => {
     window.fake.remote(() => many.map((item) => ({ ...item, standing: { is: 'agreed' } })))
   }, many)
@@ -223,17 +223,17 @@ describe('importing items', { timeout: 60_000 }, () => {
   test('a dropped file and lines pasted outside any field open the import sheet and add items', async () => {
     await open('state=list')
     const before = await items()
-    await handOver(page, 'drop', '- [x] Kite\n- Rope\n', 'trip.md')
+    await dropOrPaste(page, 'drop', '- [x] Kite\n- Rope\n', 'trip.md')
     await sheet().getByRole('button', { name: 'Add 2 items' }).click()
     await expect.poll(items).toEqual([...before, '✓Kite', 'Rope'])
-    await handOver(page, 'paste', 'Oil\nSalt\nRope')
+    await dropOrPaste(page, 'paste', 'Oil\nSalt\nRope')
     await sheet().getByRole('button', { name: 'Add 2 items' }).click()
     await expect.poll(items).toEqual([...before, '✓Kite', 'Rope', 'Oil', 'Salt'])
   })
 
   test('importing a binary file shows advice and adds nothing', async () => {
     await open('state=list')
-    await handOver(page, 'drop', 'PK\u0003\u0004', 'market.xlsx')
+    await dropOrPaste(page, 'drop', 'PK\u0003\u0004', 'market.xlsx')
     await sheet().getByText('copy the list, and paste it here').waitFor()
     expect(await sheet().getByRole('button', { name: 'Add', exact: true }).isDisabled()).toBe(true)
     await page.keyboard.press('Escape')

@@ -2,7 +2,7 @@
 import { strToU8, zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
-import { handOver, handOverAll } from '../support/hand-over.ts'
+import { dropOrPaste, dropOrPasteAll } from '../support/hand-over.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
@@ -66,7 +66,7 @@ test('HTML and XML exports from Evernote, Notion, Keep, outliners and spreadshee
     ['lines.html', '<p><del>Kite</del></p><p>Sail</p>', ['✓Kite', 'Sail']],
     ['struck.html', '<!doctype html><ul><li><s>Kite</s><li><s>Red</s> sail</ul>Oar', ['✓Kite', 'Red sail', '(Oar)']],
   ] as const) {
-    await handOver(page, 'drop', text, name)
+    await dropOrPaste(page, 'drop', text, name)
     expect(await preview(page), name).toEqual(lines)
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
@@ -79,7 +79,7 @@ test.each([
   '<tasks><task><id>1</id><title>Kite</title></task></tasks>',
 ])('importing XML that has no list shows an error that names the format: %j', async (text) => {
   const page = await openPage('state=list')
-  await handOver(page, 'drop', text, 'tasks.xml')
+  await dropOrPaste(page, 'drop', text, 'tasks.xml')
   await page.getByRole('alert').getByText('This is XML, and no list was found in it.').waitFor()
 })
 
@@ -99,7 +99,7 @@ test('items are imported from a zip archive and from Word documents', async () =
     ['breaks.docx', word('<w:p><w:r><w:t>☒ Kite</w:t><w:br/><w:t>☐ Sail</w:t></w:r></w:p>')],
     ['struck.docx', word(struck('1', 'Kite') + struck('0', 'Sail'))],
   ] as const) {
-    await handOverAll(page, 'drop', '', { [name]: bytes })
+    await dropOrPasteAll(page, 'drop', '', { [name]: bytes })
     expect(await preview(page), name).toEqual(['✓Kite', 'Sail'])
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
@@ -129,7 +129,7 @@ test('copied HTML keeps its done marks when pasted on the page or into the impor
 
 test('several dropped files are imported together, and an unreadable one is named in an error', async () => {
   const page = await openPage('state=list')
-  await handOverAll(page, 'drop', '', {
+  await dropOrPasteAll(page, 'drop', '', {
     'Trip.txt': '[x] Kite\n[ ] Sail',
     'photo.pdf': '%PDF-1.7',
     'Food.csv': 'Item,Done\nRye,yes\nOats,no\n',
@@ -142,12 +142,12 @@ test('several dropped files are imported together, and an unreadable one is name
 
 test('on the front page, several files and a pasted text become new lists', async () => {
   const page = await openPage('state=front')
-  await handOverAll(page, 'drop', '', { 'Trip.txt': '[x] Kite\n[ ] Sail', 'Food.csv': 'Item,Done\nRye,yes\nOats,no\n' })
+  await dropOrPasteAll(page, 'drop', '', { 'Trip.txt': '[x] Kite\n[ ] Sail', 'Food.csv': 'Item,Done\nRye,yes\nOats,no\n' })
   await page.getByRole('button', { name: 'Leave out Food' }).click()
   await page.getByRole('button', { name: 'Create 1 list' }).waitFor()
   await page.getByRole('button', { name: 'Take Food too' }).click()
   await page.getByRole('button', { name: 'Create 2 lists' }).click()
-  await handOver(page, 'paste', 'Oil\nSalt')
+  await dropOrPaste(page, 'paste', 'Oil\nSalt')
   await page.getByRole('button', { name: 'Create 1 list' }).click()
   const actions = await page.evaluate(() => window.fake.actions)
   const list = (name: string, ...items: readonly (readonly [string, boolean])[]) => ({
@@ -162,7 +162,7 @@ test('on the front page, several files and a pasted text become new lists', asyn
 
 test('the user can choose which CSV column holds the done marks', async () => {
   const page = await openPage('state=list')
-  await handOver(page, 'drop', 'Item,Organic\nRye,yes\nOats,no\n', 'Food.csv')
+  await dropOrPaste(page, 'drop', 'Item,Organic\nRye,yes\nOats,no\n', 'Food.csv')
   expect(await preview(page)).toEqual(['(Item)', 'Rye', 'Oats'])
   await page.getByRole('group', { name: 'Ticks are in' }).getByRole('radio', { name: 'Organic' }).check({ force: true })
   expect(await preview(page)).toEqual(['(Item)', '✓Rye', 'Oats'])

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { anywhere, letterOf, onItem, whileTyping, type CaretPosition, type Key } from '../../client/ui/list/keys.ts'
+import { pageShortcut, letterOf, itemShortcut, typingShortcut, type CaretPosition, type Key } from '../../client/ui/list/keys.ts'
 
 /** Builds a key event from a combination such as "Ctrl+Shift+ArrowUp". */
 function press(combination: string, isComposing = false): Key {
@@ -36,12 +36,12 @@ describe('UI 7 keys on an item', () => {
     ['x', null],
     ['Ctrl+Enter', null],
   ])('%s on a focused item maps to the expected action', (combination, act) => {
-    expect(onItem(press(combination), false)).toEqual(act)
+    expect(itemShortcut(press(combination), false)).toEqual(act)
   })
 
   test('on a Mac, Ctrl+Shift+Arrow moves an item and Ctrl+Arrow is left to the system', () => {
-    expect(onItem(press('Ctrl+Shift+ArrowUp'), true)).toEqual({ do: 'move', to: 'up' })
-    expect(onItem(press('Ctrl+ArrowUp'), true)).toBeNull()
+    expect(itemShortcut(press('Ctrl+Shift+ArrowUp'), true)).toEqual({ do: 'move', to: 'up' })
+    expect(itemShortcut(press('Ctrl+ArrowUp'), true)).toBeNull()
   })
 })
 
@@ -66,14 +66,14 @@ describe('UI 7 keys while typing', () => {
     ['Ctrl+z', { ...middle, typed: false }, 'undo'],
     ['Meta+Shift+z', { ...middle, typed: false }, 'redo'],
   ])('%s while typing, with the caret %o, maps to the expected action', (combination, caret, act) => {
-    expect(whileTyping(press(combination), caret, false)?.do ?? null).toBe(act)
+    expect(typingShortcut(press(combination), caret, false)?.do ?? null).toBe(act)
   })
 
   test('no key is handled during an IME composition', () => {
     for (const key of ['Enter', 'Escape', 'ArrowUp', 'Backspace']) {
-      expect(whileTyping(press(key, true), { ...middle, atStart: true, onFirstLine: true, empty: true }, false)).toBeNull()
+      expect(typingShortcut(press(key, true), { ...middle, atStart: true, onFirstLine: true, empty: true }, false)).toBeNull()
     }
-    expect(onItem(press('Enter', true), false)).toBeNull()
+    expect(itemShortcut(press('Enter', true), false)).toBeNull()
   })
 })
 
@@ -88,13 +88,13 @@ describe('UI 7 keys anywhere', () => {
     ['Meta+Shift+z', 'redo'],
     ['Ctrl+s', null],
   ])('the global shortcut %s maps to the expected action', (combination, act) => {
-    expect(anywhere(press(combination), { inField: false, single: true })).toBe(act)
+    expect(pageShortcut(press(combination), { inField: false, single: true })).toBe(act)
   })
 
   test('single-key shortcuts work only outside text fields, and can be switched off', () => {
-    expect(anywhere(press('n'), { inField: true, single: true })).toBeNull()
-    expect(anywhere(press('n'), { inField: false, single: false })).toBeNull()
-    expect(anywhere(press('Ctrl+z'), { inField: false, single: false })).toBe('undo')
+    expect(pageShortcut(press('n'), { inField: true, single: true })).toBeNull()
+    expect(pageShortcut(press('n'), { inField: false, single: false })).toBeNull()
+    expect(pageShortcut(press('Ctrl+z'), { inField: false, single: false })).toBe('undo')
   })
 })
 
@@ -117,11 +117,11 @@ describe('UI 7 keyboard layouts', () => {
 
   test('undo and redo follow the physical key on non-Latin layouts, and the letter on Latin ones', () => {
     const at = { inField: false, single: false }
-    expect(anywhere({ ...press('Ctrl+я'), code: 'KeyZ' }, at)).toBe('undo')
-    expect(anywhere({ ...press('Meta+Shift+Я'), code: 'KeyZ' }, at)).toBe('redo')
-    expect(anywhere({ ...press('Ctrl+н'), code: 'KeyY' }, at)).toBe('redo')
-    expect(anywhere({ ...press('Ctrl+w'), code: 'KeyZ' }, at)).toBeNull()
-    expect(whileTyping({ ...press('Ctrl+я'), code: 'KeyZ' }, { ...middle, typed: false }, false)).toEqual({ do: 'undo' })
+    expect(pageShortcut({ ...press('Ctrl+я'), code: 'KeyZ' }, at)).toBe('undo')
+    expect(pageShortcut({ ...press('Meta+Shift+Я'), code: 'KeyZ' }, at)).toBe('redo')
+    expect(pageShortcut({ ...press('Ctrl+н'), code: 'KeyY' }, at)).toBe('redo')
+    expect(pageShortcut({ ...press('Ctrl+w'), code: 'KeyZ' }, at)).toBeNull()
+    expect(typingShortcut({ ...press('Ctrl+я'), code: 'KeyZ' }, { ...middle, typed: false }, false)).toEqual({ do: 'undo' })
   })
 
   test.each([
@@ -133,10 +133,10 @@ describe('UI 7 keyboard layouts', () => {
     ['Arabic', 'Shift+؟', 'Slash', 'keys'],
     ['any', 'Ctrl+/', 'Slash', null],
   ])('on layout %s, %s on the key %s maps to the expected shortcut', (_, combination, code, act) => {
-    expect(anywhere({ ...press(combination), code }, { inField: false, single: true })).toBe(act)
+    expect(pageShortcut({ ...press(combination), code }, { inField: false, single: true })).toBe(act)
   })
 
   test('an Enter with keyCode 229, which ends an IME composition, is not handled', () => {
-    expect(whileTyping({ ...press('Enter'), keyCode: 229 }, middle, false)).toBeNull()
+    expect(typingShortcut({ ...press('Enter'), keyCode: 229 }, middle, false)).toBeNull()
   })
 })

@@ -42,16 +42,20 @@ const faults = (page: Page) =>
     ]
   })
 
-test.each(['en-US', 'de-DE', 'ar-EG'])('every state fits a phone at twice the font size, with locale %s', { timeout: TEST_MS }, async (locale) => {
-  const page = await openWithLargeFont(locale)
-  const wrong: Record<string, readonly string[]> = {}
-  for (const state of await page.evaluate(() => Object.keys(window.screens))) {
-    await page.evaluate((state) => window.fake.show(window.screens[state]!()), state)
-    const found = await faults(page)
-    if (found.length > 0) wrong[state] = found
-  }
-  expect(wrong).toEqual({})
-})
+test.each(['en-US', 'de-DE', 'ar-EG'])(
+  'every state fits a phone at twice the font size, with locale %s',
+  { timeout: TEST_MS },
+  async (locale) => {
+    const page = await openWithLargeFont(locale)
+    const wrong: Record<string, readonly string[]> = {}
+    for (const state of await page.evaluate(() => Object.keys(window.screens))) {
+      await page.evaluate((state) => window.fake.show(window.screens[state]!()), state)
+      const found = await faults(page)
+      if (found.length > 0) wrong[state] = found
+    }
+    expect(wrong).toEqual({})
+  },
+)
 
 test('menus, sheets, the search and the editing bar fit a phone at twice the font size', { timeout: TEST_MS }, async () => {
   const page = await openWithLargeFont()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { brokenBy } from '../../client/ui/rows/line-breaks.ts'
+import { insertedBreak } from '../../client/ui/rows/line-breaks.ts'
 
 test.each([
   ['', 'Milk', null],
@@ -13,5 +13,5 @@ test.each([
   ['Bread\nMilk', 'Bread\nMilk\n', { is: 'enter', text: 'Bread\nMilk', at: 10 }],
   ['Bread\nMilk', 'BreadMilk', null],
 ])('a field that changes from %j to %j reports only a newly typed line break', (before, after, broken) => {
-  expect(brokenBy(before, after)).toEqual(broken)
+  expect(insertedBreak(before, after)).toEqual(broken)
 })

@@ -15,7 +15,7 @@ declare global {
 /** Opens a list of thousands of items with idle callbacks held back. Every tenth item wraps over several lines. */
 export async function openLong(open: OpenPage): Promise<Page> {
   const page = await open('state=list')
-  await neverIdle(page)
+  await holdIdleCallbacks(page)
   await page.evaluate((count) => {
     const standing = { is: 'agreed' } as const
     const long = ' that goes on and on'.repeat(12)
@@ -30,7 +30,7 @@ export async function openLong(open: OpenPage): Promise<Page> {
   return page
 }
 
-export const neverIdle = (page: Page): Promise<void> =>
+export const holdIdleCallbacks = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const real = window.requestIdleCallback.bind(window)
     const waiting: IdleRequestCallback[] = []
@@ -45,7 +45,7 @@ export const frame = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
 
 /** Releases the idle callbacks and waits until all rows are rendered. */
-export async function whole(page: Page): Promise<void> {
+export async function renderAllRows(page: Page): Promise<void> {
   await page.evaluate(() => window.idle())
   await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, COUNT, { polling: 100 })
 }

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
-import { COUNT, frame, neverIdle, openLong, TEST_MS, whole } from './long-gallery.ts'
+import { COUNT, frame, holdIdleCallbacks, openLong, TEST_MS, renderAllRows } from './long-gallery.ts'
 
 /** Far fewer than all rows, and more than the visible ones. */
 const FEW = COUNT / 4
@@ -30,7 +30,7 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     expect(await renderedCount()).toBeLessThan(FEW)
     expect(await viewportRows()).not.toContain('a gap')
     const seen = await viewportRows()
-    await whole(page)
+    await renderAllRows(page)
     await frame(page)
     expect(await page.locator('[data-gap]').count()).toBe(0)
     expect([await scrolled(), await viewportRows()]).toEqual([0, seen])
@@ -44,7 +44,7 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
     }
     expect(await renderedCount()).toBeLessThan(FEW)
     const seen = await viewportRows()
-    await whole(page)
+    await renderAllRows(page)
     await frame(page)
     expect(await viewportRows()).toEqual(seen)
   })
@@ -90,19 +90,19 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
   })
 
   test('rows that a search hid are rendered incrementally when the search ends', async () => {
-    await whole(page)
+    await renderAllRows(page)
     await page.keyboard.press('/')
     await page.keyboard.type('item 1999')
     await expect.poll(renderedCount).toBe(1)
-    await neverIdle(page)
+    await holdIdleCallbacks(page)
     await page.keyboard.press('Escape')
     await page.locator('[data-gap]').first().waitFor({ state: 'attached' })
     expect(await viewportRows()).not.toContain('a gap')
-    await whole(page)
+    await renderAllRows(page)
   })
 
   test('during a burst of remote changes only the visible rows are rendered, and the rest afterwards', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const drawnOf = await page.evaluate(async (count) => {
       const real = performance.now.bind(performance)
       const at = real()
@@ -114,7 +114,9 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
         ...items.slice(2),
       ])
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 500)))
-      const renderedCount = [...document.querySelectorAll<HTMLElement>('[data-item]')].filter((row) => row.dataset['item']!.startsWith('r.'))
+      const renderedCount = [...document.querySelectorAll<HTMLElement>('[data-item]')].filter((row) =>
+        row.dataset['item']!.startsWith('r.'),
+      )
       performance.now = real
       return { count: renderedCount.length, first: renderedCount[0]?.dataset['item'] }
     }, FEW)
@@ -125,8 +127,8 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
   })
 
   test('a hundred rows added outside the viewport of a long list are rendered only when the browser is idle', async () => {
-    await whole(page)
-    await neverIdle(page)
+    await renderAllRows(page)
+    await holdIdleCallbacks(page)
     const count = await page.evaluate(async () => {
       window.fake.remote((items) => [...items, ...Array.from({ length: 100 }, (_, k) => ({ ...items[0]!, id: `r.${k}` }))])
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
@@ -138,7 +140,7 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
   })
 
   test('the focused add field stays visible while others add items, unless the user has scrolled away', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const field = page.getByRole('textbox', { name: 'Add an item' })
     const othersAdd = async (id: string): Promise<void> => {
       await page.evaluate((id) => window.fake.remote((items) => [...items, { ...items[0]!, id, text: id }]), id)
@@ -159,7 +161,7 @@ describe('UI 3 a list of thousands', { timeout: TEST_MS }, () => {
   })
 
   test('a remote edit in a long list updates only its own row in the DOM', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const touched = await page.evaluate(async () => {
       const rows = new Set<string | undefined>()
       const observer = new MutationObserver((records) => {

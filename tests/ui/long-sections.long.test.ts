@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { SECTION } from '../../client/ui/rows/sections.ts'
 import { galleryPages } from './gallery-pages.ts'
-import { frame, openLong, TEST_MS, whole } from './long-gallery.ts'
+import { frame, openLong, TEST_MS, renderAllRows } from './long-gallery.ts'
 
 /** The rows added per frame. It takes several such frames to split a section. */
 const AT_ONCE = 10
@@ -29,7 +29,7 @@ async function moveFar(): Promise<void> {
 
 describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   test('sections near the viewport have content-visibility `visible`, and distant ones `auto`', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const visibilityOf = (id: string) =>
       page.evaluate((id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility, id)
     await expect.poll(() => visibilityOf('m.0')).toBe('visible')
@@ -40,7 +40,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test('scrolling up into rows that were never laid out does not make the content jump', async () => {
-    await whole(page)
+    await renderAllRows(page)
     // Keep the focus and the pointer off the visible rows.
     await page.locator('[data-item="m.5"] input').focus()
     await page.mouse.move(page.viewportSize()!.width - 5, 400)
@@ -59,7 +59,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test('a row being edited keeps its text, caret and screen position when another user moves it far away', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
     await page.keyboard.press('Enter')
@@ -80,7 +80,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test('the viewport stays put when another user moves an edited row that is scrolled out of view', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
     await page.keyboard.press('Enter')
@@ -95,7 +95,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test('a row being edited or pressed keeps its DOM element when remote adds split its section', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const addRowsAbove = async (name: string): Promise<void> => {
       for (let k = 0; k < 2 * SECTION; k += AT_ONCE) {
         const ids = Array.from({ length: AT_ONCE }, (_, more) => `${name}.${k + more}`)
@@ -124,7 +124,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test("closing an item's menu focuses the item even after another user moved it far away", async () => {
-    await whole(page)
+    await renderAllRows(page)
     await page.locator('[data-item="m.30"]').hover()
     await page.locator('[data-item="m.30"] .more').click()
     await page.getByRole('menu', { name: 'Item 31' }).waitFor()
@@ -134,7 +134,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
   })
 
   test('a row can be moved across a section boundary by keyboard and by mouse, and keeps the focus', async () => {
-    await whole(page)
+    await renderAllRows(page)
     const order = () =>
       page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].slice(44, 56).map((row) => row.dataset['item']))
     const focused = () => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])

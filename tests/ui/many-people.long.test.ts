@@ -4,22 +4,27 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])('the masthead does not clip the tab count of a large room, with locale %s', async (locale) => {
-  const page = await openPage('state=class', false, locale)
-  for (const width of [1280, 1024, 820, 660]) {
-    await page.setViewportSize({ width, height: 800 })
-    const isWhole = await page
-      .getByRole('banner')
-      .locator('[aria-expanded] b')
-      .evaluate((bold) => {
-        const words = bold.parentElement!
-        const [box, button] = [words.getBoundingClientRect(), words.parentElement!.getBoundingClientRect()]
-        const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
-        return !words.checkVisibility() || (isInside && words.scrollWidth <= words.clientWidth && words.scrollHeight <= words.clientHeight)
-      })
-    expect(isWhole, `${width} px`).toBe(true)
-  }
-})
+test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])(
+  'the masthead does not clip the tab count of a large room, with locale %s',
+  async (locale) => {
+    const page = await openPage('state=class', false, locale)
+    for (const width of [1280, 1024, 820, 660]) {
+      await page.setViewportSize({ width, height: 800 })
+      const isWhole = await page
+        .getByRole('banner')
+        .locator('[aria-expanded] b')
+        .evaluate((bold) => {
+          const words = bold.parentElement!
+          const [box, button] = [words.getBoundingClientRect(), words.parentElement!.getBoundingClientRect()]
+          const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
+          return (
+            !words.checkVisibility() || (isInside && words.scrollWidth <= words.clientWidth && words.scrollHeight <= words.clientHeight)
+          )
+        })
+      expect(isWhole, `${width} px`).toBe(true)
+    }
+  },
+)
 
 test('the front page names three of thirty users, and keeps the list name on one line', async () => {
   const page = await openPage('state=front-class')

@@ -1,10 +1,10 @@
 /** Mapping another user's caret into the text that this user sees. */
 import { expect, test } from 'vitest'
-import { samePlace } from '../../client/ui/rows/map-caret.ts'
+import { mapCaret } from '../../client/ui/rows/map-caret.ts'
 
 /** Asserts that the caret in `from` maps to the caret in `to`. A bar marks the caret in both. */
 function expectMapped(from: string, to: string): void {
-  const at = samePlace(from.replace('|', ''), to.replace('|', ''), from.indexOf('|'))
+  const at = mapCaret(from.replace('|', ''), to.replace('|', ''), from.indexOf('|'))
   expect(`${to.replace('|', '').slice(0, at)}|${to.replace('|', '').slice(at)}`).toBe(to)
 }
 
@@ -19,7 +19,7 @@ test('a remote caret stays with its surrounding words when text before or after 
 })
 
 test('a mapped caret never lies beyond the end of the text', () => {
-  expect(samePlace('Tent', 'Tent', 2_000)).toBeLessThanOrEqual(4)
-  expect(samePlace('', 'Tent', 0)).toBe(0)
-  expect(samePlace('Tent', '', 3)).toBe(0)
+  expect(mapCaret('Tent', 'Tent', 2_000)).toBeLessThanOrEqual(4)
+  expect(mapCaret('', 'Tent', 0)).toBe(0)
+  expect(mapCaret('Tent', '', 3)).toBe(0)
 })

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest'
-import type { ItemDeed, ClusterView, ActivityEntry, Notice, Person, Tab } from '../../client/view.ts'
-import { foremost } from '../../client/ui/list/notices.ts'
-import { sayNews } from '../../client/ui/list/announcements.svelte.ts'
+import type { ItemEvent, ClusterView, ActivityEntry, Notice, Person, Tab } from '../../client/view.ts'
+import { topNotice } from '../../client/ui/list/notices.ts'
+import { describeActivity } from '../../client/ui/list/announcements.svelte.ts'
 import * as cluster from '../../client/ui/messages/cluster.ts'
 import * as front from '../../client/ui/messages/front.ts'
 import * as general from '../../client/ui/messages/general.ts'
 import * as goingOn from '../../client/ui/messages/recovery.ts'
-import { deedWords } from '../../client/ui/messages/history.ts'
+import { historyEventText } from '../../client/ui/messages/history.ts'
 import * as items from '../../client/ui/messages/items.ts'
-import { didThis, sumUp } from '../../client/ui/messages/missed-changes.ts'
+import { changeText, summarizeChanges } from '../../client/ui/messages/missed-changes.ts'
 import * as notices from '../../client/ui/messages/notices.ts'
-import { piecesOf, theirs, unmarked } from '../../client/ui/messages/user-text.ts'
+import { piecesOf, isolate, withoutIsolates } from '../../client/ui/messages/user-text.ts'
 
 /** Wraps a message function so that its result has no bidi isolation marks. */
 const read =
   <Given extends readonly unknown[]>(words: (...given: Given) => string) =>
   (...given: Given): string =>
-    unmarked(words(...given))
-const { fleetWords, standingOf } = cluster
+    withoutIsolates(words(...given))
+const { clusterStatusText: fleetWords, tabStatusText: standingOf } = cluster
 const { count, when } = general
-const [fleetAtHelm, nameOfTab, forgetWords] = [read(cluster.fleetAtHelm), read(cluster.nameOfTab), read(front.forgetWords)]
-const [named, refusalWords, toastWords] = [read(general.named), read(items.refusalWords), read(items.toastWords)]
-const noticeWords = (...given: Parameters<typeof notices.noticeWords>) => notices.noticeWords(...given).map(unmarked)
+const [fleetAtHelm, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(front.forgetWarning)]
+const [named, refusalWords, toastWords] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
+const noticeWords = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
 
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
@@ -145,7 +145,7 @@ describe('UI 6 notice and toast texts', () => {
   test('the line under the title gives the age of the copy and who may have newer changes', () => {
     const copy = { asOf: new Date(2026, 10, 2).getTime(), waitsFor: [] }
     const now = new Date(2026, 10, 24).getTime()
-    const line = (away: readonly Person[] | null) => unmarked(goingOn.ownCopy(copy, away, now) ?? '')
+    const line = (away: readonly Person[] | null) => withoutIsolates(goingOn.ownCopyText(copy, away, now) ?? '')
     expect(line([BEN])).toBe('Your copy of 2 November. Ben may have newer changes; open the list at the same time')
     expect(line([BEN, CHI])).toContain('Ben and Chi may have newer changes; open the list at the same time')
     expect(line([])).toContain('The others may have newer changes')
@@ -154,9 +154,9 @@ describe('UI 6 notice and toast texts', () => {
   })
 
   test('only the highest-ranking notice is shown', () => {
-    expect(foremost([{ is: 'twin' }, tooFew, { is: 'no-room', lacks: 'edits' }])?.is).toBe('no-room')
-    expect(foremost([{ is: 'twin' }, tooFew])?.is).toBe('too-few')
-    expect(foremost([])).toBeNull()
+    expect(topNotice([{ is: 'twin' }, tooFew, { is: 'no-room', lacks: 'edits' }])?.is).toBe('no-room')
+    expect(topNotice([{ is: 'twin' }, tooFew])?.is).toBe('too-few')
+    expect(topNotice([])).toBeNull()
   })
 
   test('toasts and refused edits have the expected texts', () => {
@@ -204,12 +204,12 @@ describe('UI 8 screen reader announcements', () => {
       { number: 2, by: CHI, did: 'finished', item: 's.2', what: 'Tent' },
       { number: 3, by: CHI, did: 'finished', item: 's.3', what: 'Coffee' },
     ] as const
-    expect(sayNews(news, 'Ana')).toBe('Ben added Rope. Chi finished 2 items.')
+    expect(describeActivity(news, 'Ana')).toBe('Ben added Rope. Chi finished 2 items.')
   })
 
   test("announcements say “You” for the user's other tabs and “Somebody” for an unknown user", () => {
     const news = [BEN, null].map((by, number) => ({ number, by, did: 'added', item: 's.1', what: 'Rope' }) as const)
-    expect(sayNews(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
+    expect(describeActivity(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
   })
 })
 
@@ -223,24 +223,24 @@ describe("UI 5 the summary of others' changes", () => {
     item,
     what: '',
   })
-  const sum = (...all: readonly ActivityEntry[]) => unmarked(sumUp(all, at, now))
+  const sum = (...all: readonly ActivityEntry[]) => withoutIsolates(summarizeChanges(all, at, now))
 
   test("the summary of others' changes counts each item once per kind of change", () => {
     const all = [news(BEN, 'added', '1'), news(BEN, 'added', '2'), news(BEN, 'finished', '1'), news(BEN, 'finished', '1')]
     expect(sum(...all)).toBe('Since yesterday: Ben added 2 and finished 1')
     expect(sum(news(BEN, 'renamed', null), news(null, 'deleted', '3'))).toBe('Since yesterday: Ben renamed the list, somebody deleted 1')
-    expect(unmarked(didThis(all[2]!))).toBe('Ben finished this')
+    expect(withoutIsolates(changeText(all[2]!))).toBe('Ben finished this')
   })
 
   test('a history entry names the user, and the time if it is known', () => {
-    const historyText = (by: Person | null, did: ItemDeed['did'], then: number | null) =>
-      unmarked(deedWords({ by, did, at: then, text: null }, BEN, now))
-    expect([historyText(BEN, 'edited', at), historyText(CHI, 'returned', null), historyText(null, 'deleted', at), historyText(null, 'earlier', null)]).toEqual([
-      'You changed this, yesterday',
-      'Chi let go of this',
-      'Somebody deleted this, yesterday',
-      'Earlier',
-    ])
+    const historyText = (by: Person | null, did: ItemEvent['did'], then: number | null) =>
+      withoutIsolates(historyEventText({ by, did, at: then, text: null }, BEN, now))
+    expect([
+      historyText(BEN, 'edited', at),
+      historyText(CHI, 'returned', null),
+      historyText(null, 'deleted', at),
+      historyText(null, 'earlier', null),
+    ]).toEqual(['You changed this, yesterday', 'Chi let go of this', 'Somebody deleted this, yesterday', 'Earlier'])
   })
 
   test('a summary that is too long for one line gives only the number of changes', () => {
@@ -251,7 +251,7 @@ describe("UI 5 the summary of others' changes", () => {
 
 describe('names and times', () => {
   test('a sentence is split into user-written and fixed pieces, even if a name contains an isolation mark', () => {
-    const sentence = `${theirs('Ben')} and ${theirs('“Chi\u2069”')} leave ${theirs('')}.`
+    const sentence = `${isolate('Ben')} and ${isolate('“Chi\u2069”')} leave ${isolate('')}.`
     expect(piecesOf(sentence)).toEqual([
       { words: 'Ben', isTheirs: true },
       { words: ' and ', isTheirs: false },

@@ -31,5 +31,7 @@ test('no client stylesheet has a margin or padding that differs between left and
   ])
   const files = readdirSync(CLIENT, { recursive: true, encoding: 'utf8' }).filter((file) => /\.(svelte|css)$/.test(file))
   expect(files.length).toBeGreaterThan(50)
-  expect(files.flatMap((file) => physicalSpacingRules(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`))).toEqual([])
+  expect(files.flatMap((file) => physicalSpacingRules(readFileSync(join(CLIENT, file), 'utf8')).map((rule) => `${file}: ${rule}`))).toEqual(
+    [],
+  )
 })

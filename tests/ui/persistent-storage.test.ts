@@ -17,7 +17,7 @@ test.each([
     storage: answering('storage'),
     storageBuckets: { keys: () => Promise.resolve(['flotilla-node-1']), open: (name: string) => Promise.resolve(answering(name)) },
   })
-  const { keepWhereInstalled } = await import('../../client/ui/list/persistent-storage.ts')
+  const { requestPersistenceIfInstalled: keepWhereInstalled } = await import('../../client/ui/list/persistent-storage.ts')
   keepWhereInstalled()
   expect(requested).toEqual([])
   page.dispatchEvent(new Event('click'))

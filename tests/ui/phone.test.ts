@@ -19,15 +19,19 @@ const menuOf = (page: Page) =>
     }
   })
 
-test("on a phone, menus are full-width bottom sheets without key hints, and an item's menu names the item", { timeout: TEST_MS }, async () => {
-  const page = await openPage('state=list', true)
-  await page.getByRole('button', { name: 'List menu' }).tap()
-  expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
-  await page.keyboard.press('Escape')
-  await page.getByRole('checkbox', { name: 'Head torches' }).press('m')
-  expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
-  expect(await page.getByRole('menu').getByText('Head torches, one each', { exact: true }).isVisible()).toBe(true)
-})
+test(
+  "on a phone, menus are full-width bottom sheets without key hints, and an item's menu names the item",
+  { timeout: TEST_MS },
+  async () => {
+    const page = await openPage('state=list', true)
+    await page.getByRole('button', { name: 'List menu' }).tap()
+    expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
+    await page.keyboard.press('Escape')
+    await page.getByRole('checkbox', { name: 'Head torches' }).press('m')
+    expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
+    expect(await page.getByRole('menu').getByText('Head torches, one each', { exact: true }).isVisible()).toBe(true)
+  },
+)
 
 test('a long press lifts a row without moving anything else, and opens its menu on release', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)

@@ -87,5 +87,8 @@ const rows = pictures.map((picture) => {
   }
   return `<h2>${picture}</h2><img src="${picture}" alt="" />${drawn === null ? '' : `<img src="${drawn}" alt="" />`}`
 })
-writeFileSync(join(OUT_DIR, 'index.html'), `<!doctype html><meta charset="utf-8" /><style>img { max-width: 49% }</style>${rows.join('\n')}\n`)
+writeFileSync(
+  join(OUT_DIR, 'index.html'),
+  `<!doctype html><meta charset="utf-8" /><style>img { max-width: 49% }</style>${rows.join('\n')}\n`,
+)
 console.log(`${pictures.length} pictures: ${join(OUT_DIR, 'index.html')}`)

@@ -4,34 +4,28 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-test.each(['light', 'dark'])(
-  'the list name and all items print in dark text with the %s theme',
-  { timeout: 60_000 },
-  async (theme) => {
-    const page = await openPage('state=list')
-    await page.evaluate((theme) => (document.documentElement.dataset['theme'] = theme), theme)
-    await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' })
-    // A4 is narrower than the width at which the cluster panel fits beside the list.
-    await page.setViewportSize({ width: 794, height: 1_123 })
-    const wrong: Record<string, unknown> = {}
-    for (const state of ['list', 'taken', 'alone', 'cluster', 'who', 'reading', 'front']) {
-      const found = await page.evaluate(async (state) => {
-        window.fake.show(window.screens[state]!())
-        await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
-        const texts = [...document.querySelectorAll('h1, [data-item] .text > span, .held, li .name')].filter((text) =>
-          text.checkVisibility(),
-        )
-        const pale = texts.filter((text) => {
-          const [red = 0, green = 0, blue = 0] = getComputedStyle(text).color.match(/\d+/g)!.map(Number)
-          return red + green + blue > 3 * 128
-        })
-        return { texts: texts.length, pale: pale.map(({ outerHTML }) => outerHTML.slice(0, 80)) }
-      }, state)
-      if (found.texts < 3 || found.pale.length > 0) wrong[state] = found
-    }
-    expect(wrong).toEqual({})
-  },
-)
+test.each(['light', 'dark'])('the list name and all items print in dark text with the %s theme', { timeout: 60_000 }, async (theme) => {
+  const page = await openPage('state=list')
+  await page.evaluate((theme) => (document.documentElement.dataset['theme'] = theme), theme)
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' })
+  // A4 is narrower than the width at which the cluster panel fits beside the list.
+  await page.setViewportSize({ width: 794, height: 1_123 })
+  const wrong: Record<string, unknown> = {}
+  for (const state of ['list', 'taken', 'alone', 'cluster', 'who', 'reading', 'front']) {
+    const found = await page.evaluate(async (state) => {
+      window.fake.show(window.screens[state]!())
+      await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))
+      const texts = [...document.querySelectorAll('h1, [data-item] .text > span, .held, li .name')].filter((text) => text.checkVisibility())
+      const pale = texts.filter((text) => {
+        const [red = 0, green = 0, blue = 0] = getComputedStyle(text).color.match(/\d+/g)!.map(Number)
+        return red + green + blue > 3 * 128
+      })
+      return { texts: texts.length, pale: pale.map(({ outerHTML }) => outerHTML.slice(0, 80)) }
+    }, state)
+    if (found.texts < 3 || found.pale.length > 0) wrong[state] = found
+  }
+  expect(wrong).toEqual({})
+})
 
 test("an item's text is printed beside its checkbox, even on narrow paper", { timeout: 60_000 }, async () => {
   const page = await openPage('state=list')

@@ -1,6 +1,6 @@
 /** Search matches text that looks the same, regardless of its Unicode representation. */
 import { describe, expect, test } from 'vitest'
-import { placesIn, searchKey } from '../../client/ui/list/search-key.ts'
+import { matchRanges, searchKey } from '../../client/ui/list/search-key.ts'
 
 const isSame = (one: string, other: string) => searchKey(one) === searchKey(other)
 
@@ -37,7 +37,7 @@ describe('UI 5 search: texts that look alike have the same key', () => {
 })
 
 describe('UI 5 search: match positions', () => {
-  const marked = (text: string, query: string) => placesIn(text, searchKey(query)).map(([from, to]) => text.slice(from, to))
+  const marked = (text: string, query: string) => matchRanges(text, searchKey(query)).map(([from, to]) => text.slice(from, to))
 
   test.each([
     ['Rope and towrope', 'ROPE', ['Rope', 'rope']],

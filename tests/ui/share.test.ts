@@ -6,7 +6,7 @@ import { en } from '../../client/i18n/en.ts'
 import { es } from '../../client/i18n/es.ts'
 import { fr } from '../../client/i18n/fr.ts'
 import { ja } from '../../client/i18n/ja.ts'
-import { linkMessage, linksHere, phoneLinks, reminderOf, willWarn } from '../../client/ui/list/phone-links.ts'
+import { linkMessage, linksAtOtherOrigins, phoneLinks, reminderOf, willWarn } from '../../client/ui/list/phone-links.ts'
 import { qrCode } from '../../client/ui/list/qr-code.ts'
 import { readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
 
@@ -26,9 +26,9 @@ describe('share link addresses', () => {
 
   test("links to this computer's other addresses put localhost first and omit insecure origins", async () => {
     stubAddresses({ addresses: ['https://anas-laptop.local:3443/', 'http://192.168.1.20:3000/', 'http://localhost:3000/'] })
-    expect(await linksHere('https://anas-laptop.local:3443/#secret')).toEqual(['http://localhost:3000/#secret'])
-    expect(await linksHere('http://localhost:3000/#secret')).toEqual(['https://anas-laptop.local:3443/#secret'])
-    expect(await linksHere('https://192.168.1.20:3443/#secret')).toEqual([
+    expect(await linksAtOtherOrigins('https://anas-laptop.local:3443/#secret')).toEqual(['http://localhost:3000/#secret'])
+    expect(await linksAtOtherOrigins('http://localhost:3000/#secret')).toEqual(['https://anas-laptop.local:3443/#secret'])
+    expect(await linksAtOtherOrigins('https://192.168.1.20:3443/#secret')).toEqual([
       'http://localhost:3000/#secret',
       'https://anas-laptop.local:3443/#secret',
     ])
@@ -63,8 +63,9 @@ describe('the copied share link', () => {
   const SECRET = 'AAECAwQFBgcICQoLDA0ODw'
   const home = `https://anas-laptop.local:3443/#${SECRET}`
 
-  test.each([`https://example.net/#${SECRET}`, `http://192.168.1.20:3000/#${SECRET}`])('a link that causes no certificate warning is copied without instructions: %s', (link) =>
-    expect(linkMessage(link)).toBe(link),
+  test.each([`https://example.net/#${SECRET}`, `http://192.168.1.20:3000/#${SECRET}`])(
+    'a link that causes no certificate warning is copied without instructions: %s',
+    (link) => expect(linkMessage(link)).toBe(link),
   )
 
   test.each(Object.entries({ ar, de, en, es, fr, ja }))(

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { Gallery } from './gallery-site.ts'
-import { showOriginal, translate, type Way } from './translator.ts'
+import { showOriginal, translate, type TranslatorMode } from './translator.ts'
 
 const TEST_MS = 120_000
 let gallery: Gallery
@@ -28,7 +28,7 @@ class PagePair {
     this.#errors = errors
   }
 
-  static async open(query: string, mode: Way): Promise<PagePair> {
+  static async open(query: string, mode: TranslatorMode): Promise<PagePair> {
     const errors: string[] = []
     const open = () => gallery.open(query, false, (error) => errors.push(error))
     const pages = [await open(), await open()] as const

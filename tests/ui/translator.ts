@@ -2,10 +2,10 @@
 import type { Page } from 'playwright-core'
 
 /** How the translation is inserted: in place of the text node, around it, or beside it before the node is removed. */
-export type Way = 'replaces' | 'wraps' | 'beside'
+export type TranslatorMode = 'replaces' | 'wraps' | 'beside'
 
 /** "Translates" each text by wrapping it in ‹ and ›, so that a test can read the original back. */
-export function translate(mode: Way): void {
+export function translate(mode: TranslatorMode): void {
   const translated = (text: Text): void => {
     const [outer, inner] = [document.createElement('font'), document.createElement('font')]
     outer.append(inner)
@@ -37,7 +37,7 @@ export function showOriginal(): void {
 }
 
 /** Returns the elements that a browser would translate and whose text or label contains one of the `written` strings. */
-export const leftToTranslators = (page: Page, written: readonly string[]) =>
+export const translatableUserText = (page: Page, written: readonly string[]) =>
   page.evaluate((written) => {
     const isTheirs = (text: string | null): boolean =>
       text !== null && written.some((words) => new RegExp(`(?<!\\p{L})${words.replace(/[.()]/g, '\\$&')}(?!\\p{L})`, 'u').test(text))

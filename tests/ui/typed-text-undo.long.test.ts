@@ -68,19 +68,22 @@ describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
     await expect.poll(texts).toEqual([...before, 'Buy milk'])
   })
 
-  test.each([false, true])('Ctrl+Z after pasting lines into a new row restores its typed text (before the next frame: %s)', async (atOnce) => {
-    await open('state=list')
-    const before = await texts()
-    await FIELDS['an open line'](page)
-    await page.keyboard.type('Buy ')
-    await paste('Wrong\nlist', atOnce)
-    if (!atOnce) {
-      await expect.poll(texts).toEqual(expect.arrayContaining(['Buy Wrong', 'list']))
-      await page.keyboard.press('Control+z')
-    }
-    await expect.poll(field).toBe('Buy |')
-    expect((await texts()).filter((text) => !before.includes(text) && text !== '')).toEqual([])
-  })
+  test.each([false, true])(
+    'Ctrl+Z after pasting lines into a new row restores its typed text (before the next frame: %s)',
+    async (atOnce) => {
+      await open('state=list')
+      const before = await texts()
+      await FIELDS['an open line'](page)
+      await page.keyboard.type('Buy ')
+      await paste('Wrong\nlist', atOnce)
+      if (!atOnce) {
+        await expect.poll(texts).toEqual(expect.arrayContaining(['Buy Wrong', 'list']))
+        await page.keyboard.press('Control+z')
+      }
+      await expect.poll(field).toBe('Buy |')
+      expect((await texts()).filter((text) => !before.includes(text) && text !== '')).toEqual([])
+    },
+  )
 
   test.each(['the add box', 'an item', 'an open line', 'the name'] as const)(
     'Ctrl+Z after a paste in %s removes only the pasted text',

@@ -76,37 +76,40 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
 })
 
 describe('on a phone', { timeout: TEST_MS }, () => {
-  test.each(['Oats, raisins, honey', 'a long text'])("on a phone, the editing toolbar and a toast do not cover the last row's field: %s", async (which) => {
-    await open('state=list', true)
-    const text = which === 'a long text' ? 'Oats and honey '.repeat(60).trim() : which
-    await page.evaluate(
-      (text) => window.fake.remote((items) => items.map((item) => (item.id === 's1.12' ? { ...item, text } : item))),
-      text,
-    )
-    await page.locator('[data-item="s1.12"] .text').scrollIntoViewIfNeeded()
-    await page
-      .locator('[data-item="s1.12"] .text span')
-      .first()
-      .click({ position: { x: 20, y: 8 } })
-    await page.keyboard.press('Control+End')
-    await page.keyboard.type(' and salt, and pepper, and whatever else there is')
-    const bar = page.getByRole('toolbar')
-    await expect
-      .poll(async () => {
-        const caret = (await page.locator('[data-item="s1.12"]').boundingBox())!
-        return caret.y + caret.height <= (await bar.boundingBox())!.y
-      })
-      .toBe(true)
-    await page.evaluate(() => window.fake.action({ do: 'undo', of: null }))
-    await page.locator('.toast').waitFor()
-    await expect
-      .poll(async () => {
-        const field = (await page.locator('textarea:focus').boundingBox())!
-        return field.y + field.height < (await page.locator('.toast').boundingBox())!.y
-      })
-      .toBe(true)
-    expect(await bar.getByRole('button').allInnerTexts()).toEqual(['Tick', 'I’m on it', 'Move up', 'Move down', 'Delete', 'OK'])
-  })
+  test.each(['Oats, raisins, honey', 'a long text'])(
+    "on a phone, the editing toolbar and a toast do not cover the last row's field: %s",
+    async (which) => {
+      await open('state=list', true)
+      const text = which === 'a long text' ? 'Oats and honey '.repeat(60).trim() : which
+      await page.evaluate(
+        (text) => window.fake.remote((items) => items.map((item) => (item.id === 's1.12' ? { ...item, text } : item))),
+        text,
+      )
+      await page.locator('[data-item="s1.12"] .text').scrollIntoViewIfNeeded()
+      await page
+        .locator('[data-item="s1.12"] .text span')
+        .first()
+        .click({ position: { x: 20, y: 8 } })
+      await page.keyboard.press('Control+End')
+      await page.keyboard.type(' and salt, and pepper, and whatever else there is')
+      const bar = page.getByRole('toolbar')
+      await expect
+        .poll(async () => {
+          const caret = (await page.locator('[data-item="s1.12"]').boundingBox())!
+          return caret.y + caret.height <= (await bar.boundingBox())!.y
+        })
+        .toBe(true)
+      await page.evaluate(() => window.fake.action({ do: 'undo', of: null }))
+      await page.locator('.toast').waitFor()
+      await expect
+        .poll(async () => {
+          const field = (await page.locator('textarea:focus').boundingBox())!
+          return field.y + field.height < (await page.locator('.toast').boundingBox())!.y
+        })
+        .toBe(true)
+      expect(await bar.getByRole('button').allInnerTexts()).toEqual(['Tick', 'I’m on it', 'Move up', 'Move down', 'Delete', 'OK'])
+    },
+  )
 })
 
 test('on a wide screen, a visible row does not move when editing starts', { timeout: TEST_MS }, async () => {
@@ -123,46 +126,54 @@ test('on a wide screen, a visible row does not move when editing starts', { time
 test.each([
   ['an open line', 'Escape'],
   ['the name', 'Enter'],
-] as const)('pressing N right after leaving %s submits it and leaves the focus in the add field', { timeout: TEST_MS }, async (where, key) => {
-  await open('state=list')
-  await FIELDS[where](page)
-  await page.keyboard.type('Rope')
-  await page.evaluate(
-    async (keys) => {
-      for (const key of keys) {
-        document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-        // Let the page react to the key, without waiting for a frame.
-        for (let k = 0; k < 10; k++) await Promise.resolve()
-      }
-    },
-    [key, 'n'],
-  )
-  await frames()
-  expect(await actions()).toEqual([where === 'the name' ? 'rename' : 'add'])
-  expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
-})
+] as const)(
+  'pressing N right after leaving %s submits it and leaves the focus in the add field',
+  { timeout: TEST_MS },
+  async (where, key) => {
+    await open('state=list')
+    await FIELDS[where](page)
+    await page.keyboard.type('Rope')
+    await page.evaluate(
+      async (keys) => {
+        for (const key of keys) {
+          document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
+          // Let the page react to the key, without waiting for a frame.
+          for (let k = 0; k < 10; k++) await Promise.resolve()
+        }
+      },
+      [key, 'n'],
+    )
+    await frames()
+    expect(await actions()).toEqual([where === 'the name' ? 'rename' : 'add'])
+    expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
+  },
+)
 
-test("the name sheet opens with the name selected, and entering the flag's default name clears the custom name", { timeout: TEST_MS }, async () => {
-  await open('state=list')
-  const openNameSheet = async () => {
-    await page.getByRole('button', { name: 'List menu' }).click()
-    await page.getByRole('menuitem', { name: 'Settings' }).click()
-    await page.getByRole('menuitem', { name: 'You are Ana' }).click()
-    await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor()
-  }
-  await openNameSheet()
-  await page.keyboard.type('Umber')
-  expect(await typedIn()).toBe('Umber')
-  await page.keyboard.press('Enter')
-  await openNameSheet()
-  await page.keyboard.type('Cobalt')
-  await page.keyboard.press('Enter')
-  await frames()
-  expect(await page.evaluate(() => window.fake.actions)).toEqual([
-    { do: 'call-me', name: 'Umber' },
-    { do: 'call-me', name: '' },
-  ])
-})
+test(
+  "the name sheet opens with the name selected, and entering the flag's default name clears the custom name",
+  { timeout: TEST_MS },
+  async () => {
+    await open('state=list')
+    const openNameSheet = async () => {
+      await page.getByRole('button', { name: 'List menu' }).click()
+      await page.getByRole('menuitem', { name: 'Settings' }).click()
+      await page.getByRole('menuitem', { name: 'You are Ana' }).click()
+      await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor()
+    }
+    await openNameSheet()
+    await page.keyboard.type('Umber')
+    expect(await typedIn()).toBe('Umber')
+    await page.keyboard.press('Enter')
+    await openNameSheet()
+    await page.keyboard.type('Cobalt')
+    await page.keyboard.press('Enter')
+    await frames()
+    expect(await page.evaluate(() => window.fake.actions)).toEqual([
+      { do: 'call-me', name: 'Umber' },
+      { do: 'call-me', name: '' },
+    ])
+  },
+)
 
 test('done items stay hidden across a reload, and items ticked later are hidden too', { timeout: TEST_MS }, async () => {
   await open('state=list')

@@ -1,6 +1,6 @@
 /** Tests the causal ordering of events from tabs whose clocks differ slightly. */
 import { expect, test } from 'vitest'
-import { inOrder } from '../../client/visualizer/live/causal-order.ts'
+import { inCausalOrder } from '../../client/visualizer/live/causal-order.ts'
 import type { Event, MessageSummary } from '../../shared/trace/types.ts'
 
 const message = (from: string, to: string, type: MessageSummary['type']): MessageSummary => ({
@@ -34,7 +34,7 @@ test('causal ordering moves a receive after its send, and delays the events that
     step('ana', 101, [VOTE], [LEADS]),
     step('ben', 97, [LEADS], []),
   ]
-  const order = inOrder([votes, follows, asks, wins])
+  const order = inCausalOrder([votes, follows, asks, wins])
   expect(summarize(order)).toEqual(['ana RequestVote', 'ben RequestVoteReply', 'ana AppendEntries', 'ben'])
   expect(order.map(({ at }) => at)).toEqual(order.map(({ at }) => at).toSorted((a, b) => a - b))
   expect(order.at(-1)!.at).toBeLessThan(102)
@@ -42,5 +42,5 @@ test('causal ordering moves a receive after its send, and delays the events that
 
 test('causal ordering leaves ordered events unchanged, and ignores a much later message with the same key', () => {
   const events = [step('ben', 5, [ASKED], []), step('ana', 4_000, [], [ASKED])]
-  expect(inOrder(events)).toBe(events)
+  expect(inCausalOrder(events)).toBe(events)
 })

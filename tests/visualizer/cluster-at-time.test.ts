@@ -1,11 +1,11 @@
 /** Tests the `ClusterView` behind the texts and the table next to the live diagram. */
 import { expect, test } from 'vitest'
-import { fleetThen } from '../../client/visualizer/cluster-at-time.ts'
+import { clusterViewAt } from '../../client/visualizer/cluster-at-time.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
-import { fleetAtHelm, standingOf } from '../../client/ui/messages/cluster.ts'
-import { unmarked } from '../../client/ui/messages/user-text.ts'
+import { leadershipText, tabStatusText } from '../../client/ui/messages/cluster.ts'
+import { withoutIsolates } from '../../client/ui/messages/user-text.ts'
 import type { ClusterView, Tab } from '../../client/view.ts'
-import { drawn, pictureOf } from './fixture.ts'
+import { drawn, frameOf } from './fixture.ts'
 
 const NAMES = ['ana', 'ben', 'chi', 'dov', 'eve']
 
@@ -24,41 +24,43 @@ const NOW: ClusterView = {
   mood: 'agree',
 }
 
-const viewAt = (frame: ClusterFrame): ClusterView => fleetThen(frame, NOW, ({ id }) => NOW.tabs.find((one) => one.id === id) ?? null)
+const viewAt = (frame: ClusterFrame): ClusterView => clusterViewAt(frame, NOW, ({ id }) => NOW.tabs.find((one) => one.id === id) ?? null)
 const nodes = (of: (id: string) => Partial<DrawnNode>): readonly DrawnNode[] => NAMES.map((id) => drawn(id, of(id)))
 
 test('the status text and the table describe the displayed frame, not the present', () => {
-  const before = viewAt(pictureOf({ nodes: nodes((id) => (id === 'ana' ? { role: 'leader', term: 3 } : { term: 3, leader: 'ana' })) }))
-  expect(fleetAtHelm(before)).toBe('This tab is the leader in term 3.')
-  expect(before.tabs.map((one) => standingOf(one, before, 0))).toEqual(['Leader', 'Follower', 'Follower', 'Follower', 'Follower'])
-  const asking = viewAt(pictureOf({ nodes: nodes((id) => (id === 'ben' ? { role: 'pre-candidate', term: 3 } : { term: 3 })) }))
-  expect(fleetAtHelm(asking)).toBe('This tab is a follower in term 3. No leader is known.')
+  const before = viewAt(frameOf({ nodes: nodes((id) => (id === 'ana' ? { role: 'leader', term: 3 } : { term: 3, leader: 'ana' })) }))
+  expect(leadershipText(before)).toBe('This tab is the leader in term 3.')
+  expect(before.tabs.map((one) => tabStatusText(one, before, 0))).toEqual(['Leader', 'Follower', 'Follower', 'Follower', 'Follower'])
+  const asking = viewAt(frameOf({ nodes: nodes((id) => (id === 'ben' ? { role: 'pre-candidate', term: 3 } : { term: 3 })) }))
+  expect(leadershipText(asking)).toBe('This tab is a follower in term 3. No leader is known.')
   // A pre-candidate has not started a new term, so it is shown as a follower.
-  expect(asking.tabs.map((one) => standingOf(one, asking, 0))[1]).toBe('Follower')
+  expect(asking.tabs.map((one) => tabStatusText(one, asking, 0))[1]).toBe('Follower')
 })
 
 test('a tab that joined after the displayed frame has no table row', () => {
   const others = nodes((id) => (id === 'ben' ? { role: 'leader', term: 3 } : { term: 3 })).filter(({ id }) => id !== 'ana')
-  const before = viewAt(pictureOf({ nodes: others }))
+  const before = viewAt(frameOf({ nodes: others }))
   expect(before.tabs.map(({ id, role, term }) => `${id} ${role} ${term}`)).toEqual([
     'ben leader 3',
     'chi follower 3',
     'dov follower 3',
     'eve follower 3',
   ])
-  expect(fleetAtHelm(before)).toBe('This tab is not in the cluster yet.')
+  expect(leadershipText(before)).toBe('This tab is not in the cluster yet.')
 })
 
 test('the status text of a stale leader says that its term is over and names the new leader', () => {
   const roles: Readonly<Record<string, Partial<DrawnNode>>> = { ana: { role: 'leader', term: 3 }, chi: { role: 'leader', term: 4 } }
-  const later = viewAt(pictureOf({ nodes: nodes((id) => roles[id] ?? { term: 4 }) }))
-  expect(unmarked(fleetAtHelm(later))).toBe('This tab is the leader in term 3. It has not heard yet that this term is over. chi leads.')
+  const later = viewAt(frameOf({ nodes: nodes((id) => roles[id] ?? { term: 4 }) }))
+  expect(withoutIsolates(leadershipText(later))).toBe(
+    'This tab is the leader in term 3. It has not heard yet that this term is over. chi leads.',
+  )
 })
 
 test('a stale leader in a minority partition is shown as leader without a majority, with no mention of the new one', () => {
   const cut = { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] } as const
   const roles: Readonly<Record<string, Partial<DrawnNode>>> = { ana: { role: 'leader', term: 3 }, chi: { role: 'leader', term: 4 } }
-  const partitioned = viewAt(pictureOf({ nodes: nodes((id) => roles[id] ?? {}), faults: [cut] }))
-  expect(fleetAtHelm(partitioned)).toBe('This tab is the leader in term 3, but too few tabs are in touch to agree on anything.')
-  expect(standingOf(partitioned.tabs[0]!, partitioned, 0)).toBe('Leader, without a majority')
+  const partitioned = viewAt(frameOf({ nodes: nodes((id) => roles[id] ?? {}), faults: [cut] }))
+  expect(leadershipText(partitioned)).toBe('This tab is the leader in term 3, but too few tabs are in touch to agree on anything.')
+  expect(tabStatusText(partitioned.tabs[0]!, partitioned, 0)).toBe('Leader, without a majority')
 })

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { editMarks } from '../../client/visualizer/edit-marks.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import type { NodeView } from '../../shared/trace/types.ts'
-import { drawn, entry, pictureOf } from './fixture.ts'
+import { drawn, entry, frameOf } from './fixture.ts'
 
 function timelineOf(...steps: readonly (readonly [at: number, node: string, now: Partial<NodeView>])[]): RecordingTimeline {
   const log = { first: 1, cells: [entry(1), entry(1, 'Tent')] }
   const nodes = [drawn('ana', { log, commitIndex: 2 }), drawn('ben', { log, commitIndex: 1 })]
   const events = steps.map(([at, node, now]) => ({ is: 'turn', at, node, heard: [], said: [], now }) as const)
-  return new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events })
+  return new RecordingTimeline({ crew: [], from: frameOf({ nodes }), events })
 }
 
 test('each node gets its own mark for an edit, and none for earlier entries or no-ops', () => {

@@ -19,7 +19,7 @@ export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {
   }
 }
 
-export function pictureOf(more: Partial<ClusterFrame>): ClusterFrame {
+export function frameOf(more: Partial<ClusterFrame>): ClusterFrame {
   return { at: 0, nodes: [], flights: [], edits: [], faults: [], ...more }
 }
 

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest'
 import { ar } from '../../client/visualizer/i18n/ar.ts'
 import { de } from '../../client/visualizer/i18n/de.ts'
-import { en, type LabTexts } from '../../client/visualizer/i18n/en.ts'
+import { en, type VisualizerTexts } from '../../client/visualizer/i18n/en.ts'
 import { es } from '../../client/visualizer/i18n/es.ts'
 import { fr } from '../../client/visualizer/i18n/fr.ts'
 import { ja } from '../../client/visualizer/i18n/ja.ts'
-import type { Why, WhyNot } from '../../client/visualizer/playback/narration-en.ts'
+import type { CampaignReason, VoteRefusalReason } from '../../client/visualizer/playback/narration-en.ts'
 import { entriesOf, filled } from '../ui/entries.ts'
 
 /** Entries that take lists or reasons instead of plain values. Reasons have their own test. */
@@ -14,7 +14,7 @@ const OF_OTHERS = new Set(['says.list', 'says.turns.asksForVotes', 'says.turns.a
 /** An entry's kind is translated rather than inserted, so its placeholder does not appear in the text. */
 const isKind = (path: string, mark: string): boolean => path === 'edits.entry' && mark === '⟨2⟩'
 
-const WHY: readonly Why[] = [
+const WHY: readonly CampaignReason[] = [
   { is: 'no-leader' },
   { is: 'never-heard' },
   { is: 'told' },
@@ -23,14 +23,14 @@ const WHY: readonly Why[] = [
   { is: 'silence', ms: 72 },
   { is: 'leader-gone', name: 'Chi' },
 ]
-const WHY_NOT: readonly WhyNot[] = [
+const WHY_NOT: readonly VoteRefusalReason[] = [
   { is: 'later-term', term: 71 },
   { is: 'own-vote', term: 71 },
   { is: 'other-vote', term: 71, name: 'Chi' },
   { is: 'newer-log' },
 ]
 
-describe.each(Object.entries({ ar, de, es, fr, ja }))("the visualizer's %s dictionary", (_, texts: LabTexts) => {
+describe.each(Object.entries({ ar, de, es, fr, ja }))("the visualizer's %s dictionary", (_, texts: VisualizerTexts) => {
   test('a translation has every English key, and uses every name and number placeholder', () => {
     const [english, entries] = [entriesOf(en), entriesOf(texts)]
     expect([...entries.keys()].toSorted()).toEqual([...english.keys()].toSorted())

@@ -35,7 +35,7 @@ test('the last election is found at the same time in every language', async () =
   const { crew, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds: [] }, 400)
   const found = [en, ar, de, es, fr, ja].map(({ says }) => {
     const narrator = new Narrator(crew, from, says)
-    for (const event of events) narrator.hear(event)
+    for (const event of events) narrator.handleEvent(event)
     return lastElection(narrator.sentences)
   })
   expect(found[0]).toBeGreaterThan(0)

@@ -1,7 +1,7 @@
 /** Tests node positions and the detection of partitions. */
 import { describe, expect, test } from 'vitest'
 import { partsOf, placesOf } from '../../client/visualizer/layout.ts'
-import { drawn, pictureOf } from './fixture.ts'
+import { drawn, frameOf } from './fixture.ts'
 
 const FIVE = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) => drawn(id))
 const SIZES = [
@@ -13,12 +13,12 @@ const SIZES = [
 
 describe('partsOf', () => {
   test('one cut link is not a partition while other nodes connect its ends', () => {
-    expect(partsOf(pictureOf({ nodes: FIVE, faults: [{ do: 'cut', some: ['ana'], others: ['ben'] }] }))).toHaveLength(1)
+    expect(partsOf(frameOf({ nodes: FIVE, faults: [{ do: 'cut', some: ['ana'], others: ['ben'] }] }))).toHaveLength(1)
   })
 
   test('a partition gives two parts, the larger first, each in participant order', () => {
     const faults = [{ do: 'cut', some: ['ana', 'dov'], others: ['ben', 'chi', 'eve'] }] as const
-    expect(partsOf(pictureOf({ nodes: FIVE, faults }))).toEqual([
+    expect(partsOf(frameOf({ nodes: FIVE, faults }))).toEqual([
       ['ben', 'chi', 'eve'],
       ['ana', 'dov'],
     ])

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { deedsToFree, faultsIn } from '../../client/visualizer/live/faults.ts'
-import { blankPicture } from '../../client/visualizer/playback/timeline.ts'
-import { pictureAfter } from '../../client/visualizer/playback/apply-event.ts'
+import { actionsToClearFaults, faultsIn } from '../../client/visualizer/live/faults.ts'
+import { blankFrame } from '../../client/visualizer/playback/timeline.ts'
+import { frameAfter } from '../../client/visualizer/playback/apply-event.ts'
 import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
 
 const NODES = ['a', 'b', 'c']
 
 function after(...actions: readonly UserAction[]): ClusterFrame {
   const there = NODES.reduce<ClusterFrame>(
-    (frame, node) => pictureAfter(frame, { is: 'turn', at: 0, node, heard: [], said: [], now: {} }),
-    blankPicture(0),
+    (frame, node) => frameAfter(frame, { is: 'turn', at: 0, node, heard: [], said: [], now: {} }),
+    blankFrame(0),
   )
-  return actions.reduce((frame, action) => pictureAfter(frame, { is: 'deed', at: 1, deed: action }), there)
+  return actions.reduce((frame, action) => frameAfter(frame, { is: 'deed', at: 1, deed: action }), there)
 }
 
 const faults = (...actions: readonly UserAction[]) =>
@@ -45,9 +45,9 @@ test("clearing a node's faults ends its own pause and slowness, and ends partiti
     { do: 'pause', node: 'a' },
   ] as const
   const cut = { do: 'cut', some: ['a'], others: ['b'] } as const
-  const cleared = (...actions: readonly UserAction[]) => faults(...actions, ...deedsToFree(['a'], after(...actions)))
+  const cleared = (...actions: readonly UserAction[]) => faults(...actions, ...actionsToClearFaults(['a'], after(...actions)))
   expect(cleared(slowA, slowB, pause)).toEqual({ 'tab-b': { ...NONE, slow: 100 } })
   expect(cleared(pause, cut)).toEqual({})
   expect(cleared({ do: 'lose', share: 0.5 })).toEqual({})
-  expect(deedsToFree(['c'], after(slowA, pause, cut))).toEqual([])
+  expect(actionsToClearFaults(['c'], after(slowA, pause, cut))).toEqual([])
 })

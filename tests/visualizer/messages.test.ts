@@ -1,7 +1,7 @@
 /** Tests the message legend. */
 import { expect, test } from 'vitest'
-import { explained, kindOf } from '../../client/visualizer/messages.ts'
-import { messageWords, votesLegend } from '../../client/visualizer/messages-text.ts'
+import { legendKinds, kindOf } from '../../client/visualizer/messages.ts'
+import { messageLabel, votesLegend } from '../../client/visualizer/messages-text.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
@@ -13,12 +13,12 @@ test('outside elections, the legend labels every kind of message in flight, incl
   const timeline = new RecordingTimeline(await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 900))
   const seen = new Set<string>()
   for (const { at } of timeline.events) {
-    const frame = timeline.pictureAt(at)
+    const frame = timeline.frameAt(at)
     if (votesLegend(frame) !== null) continue
     const kinds = new Set(frame.flights.map(kindOf).filter((kind) => !['ballot', 'granted', 'refused'].includes(kind)))
     for (const kind of kinds) seen.add(kind)
-    expect([...kinds].filter((kind) => !explained(frame).includes(kind))).toEqual([])
-    for (const kind of explained(frame)) expect(messageWords(kind)).not.toBe('')
+    expect([...kinds].filter((kind) => !legendKinds(frame).includes(kind))).toEqual([])
+    for (const kind of legendKinds(frame)) expect(messageLabel(kind)).not.toBe('')
   }
   expect([...seen].toSorted()).toEqual(['beat', 'edit', 'entries', 'other', 'stored'])
 })

@@ -3,12 +3,12 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
-import { begin, settle, startWorkerHere } from './practice-in-process.ts'
+import { begin, settle, startInProcessWorker } from './practice-in-process.ts'
 
 /** Limit on presses of Next, after which a user would give up. */
 const PRESSES_MAX = 40
 
-beforeAll(startWorkerHere)
+beforeAll(startInProcessWorker)
 afterAll(() => {
   vi.unstubAllGlobals()
   vi.restoreAllMocks()

@@ -1,11 +1,11 @@
 /** Tests how `Playhead` steps and seeks through a recording. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { Playhead } from '../../client/visualizer/playhead.svelte.ts'
-import type { Source, FilmStop } from '../../client/visualizer/source.ts'
+import type { Source, PlaybackStop } from '../../client/visualizer/source.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
-import { pictureOf } from './fixture.ts'
+import { frameOf } from './fixture.ts'
 
-const stop = (at: number, sentence: number, chapter = 0): FilmStop => ({ at, sentence, chapter, halts: false })
+const stop = (at: number, sentence: number, chapter = 0): PlaybackStop => ({ at, sentence, chapter, halts: false })
 /** The second scenario step has the same time as the first. The fourth and fifth stops are repeated rounds of heartbeats. */
 const STOPS = [stop(0, 0), stop(0, 0, 1), stop(10, 1, 1), stop(60, 1, 1), stop(110, 1, 1), stop(130, 2, 1)]
 
@@ -19,7 +19,7 @@ afterAll(() => vi.unstubAllGlobals())
 let playhead: Playhead
 let source: { -readonly [part in keyof Source]: Source[part] }
 beforeEach(() => {
-  const film = new RecordingTimeline({ crew: [], from: pictureOf({}), events: [] })
+  const film = new RecordingTimeline({ crew: [], from: frameOf({}), events: [] })
   const told = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
   source = { film, until: 200, stops: STOPS, told, want: () => {} }
   playhead = new Playhead(source)

@@ -29,7 +29,7 @@ class InProcessWorker {
 }
 
 /** Stubs the browser globals and loads the Worker's module. Call it before all tests of a file. */
-export async function startWorkerHere(): Promise<void> {
+export async function startInProcessWorker(): Promise<void> {
   vi.stubGlobal('Worker', InProcessWorker)
   vi.stubGlobal('addEventListener', (_: string, listener: Listener) => (toWorker = listener))
   vi.stubGlobal('postMessage', (data: unknown) => {

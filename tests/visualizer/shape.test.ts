@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest'
 import { stripOf } from '../../client/visualizer/rows.ts'
 import { shapeOf } from '../../client/visualizer/shape.ts'
-import { briefStanding, sideWords, standing, votesLegend } from '../../client/visualizer/messages-text.ts'
+import { briefNodeStatus, describeSide, nodeStatus, votesLegend } from '../../client/visualizer/messages-text.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
-import { tellAll } from '../support/told.ts'
+import { narrateAll } from '../support/told.ts'
 import type { Cell, DrawnNode, Event, NodeView } from '../../shared/trace/types.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
-import { drawn, entry, pictureOf } from './fixture.ts'
+import { drawn, entry, frameOf } from './fixture.ts'
 
 const nameOf = (id: string): string => id
 
@@ -25,12 +25,12 @@ test('two simultaneous leaders are shown with different terms, and the older one
     ] as const
     const timeline = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
     for (const { at } of timeline.events) {
-      const frame = timeline.pictureAt(at)
+      const frame = timeline.frameAt(at)
       const leaders = frame.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)
       if (leaders.length < 2) continue
       pairs++
       expect(leaders.map((node) => shapeOf(node, frame))).toEqual(['leader', ...leaders.slice(1).map(() => 'old')])
-      const shown = leaders.map((node) => standing(node, frame, nameOf))
+      const shown = leaders.map((node) => nodeStatus(node, frame, nameOf))
       expect(shown).toEqual(leaders.map(({ term }) => `Leader, term ${term}`))
       expect(new Set(shown).size).toBe(leaders.length)
     }
@@ -48,40 +48,40 @@ test('an entry that a majority has stored is not shown as committed until its le
   const stored = ['ana', 'ben', 'chi'].map((node, nth) => step(nth + 1, node, { log: { first: 2, cells: [rope] } }))
   const asked: Event = { is: 'asked', at: 0, node: 'ana', edit: rope.edit!, text: 'Rope' }
   const known = step(20, 'ana', { log: { first: 3, cells: [entry(4)] }, commitIndex: 3 })
-  const timeline = new RecordingTimeline({ crew: [], from: pictureOf({ nodes }), events: [asked, ...stored, known] })
+  const timeline = new RecordingTimeline({ crew: [], from: frameOf({ nodes }), events: [asked, ...stored, known] })
 
   const isOpen = (at: number): boolean[] =>
     timeline
-      .pictureAt(at)
+      .frameAt(at)
       .nodes.flatMap((node: DrawnNode) =>
         stripOf(node, 19).cells.flatMap((cell) => (cell.is === 'entry' && cell.cell.text !== '' ? [!cell.committed] : [])),
       )
-  expect([isOpen(10), timeline.pictureAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
-  expect([isOpen(20), timeline.pictureAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
-  const told = tellAll(timeline.recording).filter(({ text }) => text.includes('committed'))
+  expect([isOpen(10), timeline.frameAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
+  expect([isOpen(20), timeline.frameAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
+  const told = narrateAll(timeline.recording).filter(({ text }) => text.includes('committed'))
   expect(told.map(({ at }) => at)).toEqual([20])
 })
 
 test('a side of a partition can commit if it has a majority of the voters, regardless of learners', () => {
   const voters = ['ana', 'ben', 'chi']
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) => drawn(id, { voters }))
-  expect(sideWords(pictureOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot')
-  expect(sideWords(pictureOf({ nodes }), ['ben', 'chi'])).toBe('2 of 3 can commit')
+  expect(describeSide(frameOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot')
+  expect(describeSide(frameOf({ nodes }), ['ben', 'chi'])).toBe('2 of 3 can commit')
 })
 
 test("a follower's status shows its remaining timeout once its leader cannot reach it", () => {
   const nodes = [drawn('ana', { role: 'leader', deadline: null }), drawn('ben', { leader: 'ana', deadline: 150 })]
   const ben = nodes[1]!
   const cut = [{ do: 'cut', some: ['ana'], others: ['ben'] }] as const
-  expect(standing(ben, pictureOf({ nodes }), nameOf)).toBe('Follower, term 1')
-  expect(standing(ben, pictureOf({ nodes, faults: cut }), nameOf)).toBe('Follower, 150 ms left')
-  expect(standing(ben, pictureOf({ nodes: [{ ...nodes[0]!, state: 'gone' }, ben] }), nameOf)).toBe('Follower, 150 ms left')
+  expect(nodeStatus(ben, frameOf({ nodes }), nameOf)).toBe('Follower, term 1')
+  expect(nodeStatus(ben, frameOf({ nodes, faults: cut }), nameOf)).toBe('Follower, 150 ms left')
+  expect(nodeStatus(ben, frameOf({ nodes: [{ ...nodes[0]!, state: 'gone' }, ben] }), nameOf)).toBe('Follower, 150 ms left')
 })
 
 test('E10: the legend and the node status do not call a pre-vote a vote', () => {
   const asking = drawn('ana', { role: 'pre-candidate', term: 4 })
-  expect(votesLegend(pictureOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'asks whether it could win', yes: 'yes', no: 'no' })
-  expect(votesLegend(pictureOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('asks for a vote')
-  expect(votesLegend(pictureOf({ nodes: [drawn('ben')] }))).toBeNull()
-  expect(briefStanding(asking, pictureOf({ nodes: [asking] }), nameOf)).toBe('asks about term 5')
+  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'asks whether it could win', yes: 'yes', no: 'no' })
+  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('asks for a vote')
+  expect(votesLegend(frameOf({ nodes: [drawn('ben')] }))).toBeNull()
+  expect(briefNodeStatus(asking, frameOf({ nodes: [asking] }), nameOf)).toBe('asks about term 5')
 })

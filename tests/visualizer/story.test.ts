@@ -1,21 +1,21 @@
 /** Tests a recording's transcript and its playback stops. */
 import { describe, expect, test } from 'vitest'
-import { Story } from '../../client/visualizer/story.ts'
+import { RecordingTranscript } from '../../client/visualizer/story.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import { findSeed } from '../../client/visualizer/practice/find-seed.ts'
-import { PracticeSimulation, withDeeds } from '../../client/visualizer/practice/simulation.ts'
+import { PracticeSimulation, withActions } from '../../client/visualizer/practice/simulation.ts'
 
 const [ELECTION] = SCENARIOS
 
 /** Grows a timeline in steps, as the Worker does, and returns the transcript after each step. */
-async function grown(steps: readonly number[]): Promise<readonly ReturnType<Story['until']>[]> {
+async function grown(steps: readonly number[]): Promise<readonly ReturnType<RecordingTranscript['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
-  const simulation = await PracticeSimulation.begin(withDeeds(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
+  const simulation = await PracticeSimulation.begin(withActions(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
   const { crew, from } = simulation.film.recording
   const timeline = new RecordingTimeline({ crew, from, events: [] })
-  const transcript = new Story(timeline, ELECTION!)
-  const read: ReturnType<Story['until']>[] = []
+  const transcript = new RecordingTranscript(timeline, ELECTION!)
+  const read: ReturnType<RecordingTranscript['until']>[] = []
   for (const until of steps) {
     await simulation.runTo(until)
     timeline.add(simulation.film.events.slice(timeline.events.length))

@@ -1,9 +1,9 @@
 /** Tests which tools are offered for the selected nodes. */
 import { expect, test } from 'vitest'
 import { toolsFor } from '../../client/visualizer/tools.ts'
-import { drawn, pictureOf } from './fixture.ts'
+import { drawn, frameOf } from './fixture.ts'
 
-const picture = pictureOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
+const picture = frameOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
 const toolOf = (node: string, sign: string) => toolsFor(picture, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
 
 test('the toolbar offers a restart for a stopped node, and a crash for a running one', () => {

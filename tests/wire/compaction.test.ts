@@ -6,7 +6,7 @@ import { hashOf } from '../../shared/raft/hash.ts'
 import type { Compaction, Entry } from '../../shared/raft/types.ts'
 import { encodeRecord, type RecordContent } from '../../shared/wire/journal-record.ts'
 import { beginStart, replay } from '../../shared/wire/journal-replay.ts'
-import { rewrite, type Whole } from '../../shared/wire/journal-rewrite.ts'
+import { rewrite, type JournalState } from '../../shared/wire/journal-rewrite.ts'
 import { CLUSTER, entry, member } from './samples.ts'
 
 const STATE = Uint8Array.from({ length: 1_200_000 }, (_, k) => (k * k) % 251)
@@ -18,7 +18,7 @@ function compaction(bytes = STATE): Compaction {
 
 const TAIL: readonly Entry[] = [entry(9, 3), entry(10, 3), entry(11, 4)]
 
-const WHOLE: Whole = {
+const WHOLE: JournalState = {
   cluster: CLUSTER,
   node: 'a',
   machine: 'm',
@@ -84,7 +84,8 @@ describe('J7: compacted journals', () => {
 
   test('replay rejects an incomplete or reordered compaction', () => {
     const all = raw(records, 20)
-    for (let length = 1; length < all.length; length++) expect(replayOutcome(all.slice(0, length)), `${length}`).toBe('a rewrite without its end')
+    for (let length = 1; length < all.length; length++)
+      expect(replayOutcome(all.slice(0, length)), `${length}`).toBe('a rewrite without its end')
     expect(replayOutcome([...all.slice(0, 2), ...contents([{ kind: 'hint', commitIndex: 3 }], 22)])).toBe('a rewrite without its end')
     expect(replayOutcome([...all.slice(0, 3), all[4]!])).toBe('gap')
     const [first, one, two, three] = all as [Raw, Raw, Raw, Raw]
@@ -100,13 +101,19 @@ describe('J7: compacted journals', () => {
     expect(replayOutcome([...raw([first!], 1), ...pieces(wrong)])).toBe('a snapshot of another hash')
     expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(STATE.length + 1))])).toBe('a snapshot of another size')
     expect(replayOutcome([...raw([first!], 1), ...pieces(new Uint8Array(0))])).toBe('a snapshot of another size')
-    expect(replayOutcome([...raw(records, 20), ...contents([{ kind: 'piece', bytes: STATE.slice(0, 3) }], 25)])).toBe('a piece of no snapshot')
+    expect(replayOutcome([...raw(records, 20), ...contents([{ kind: 'piece', bytes: STATE.slice(0, 3) }], 25)])).toBe(
+      'a piece of no snapshot',
+    )
   })
 
   test('records after a compaction cannot undo anything that its snapshot covers', () => {
-    expect(replayOutcome([...raw(records, 20), ...contents([save(8, { entries: [entry(8, 2)] })], 25)])).toBe('entries from before the snapshot')
+    expect(replayOutcome([...raw(records, 20), ...contents([save(8, { entries: [entry(8, 2)] })], 25)])).toBe(
+      'entries from before the snapshot',
+    )
     expect(replayOutcome([...raw(records, 20), ...contents([save(9)], 25)])).toBe('a committed entry is dropped')
-    expect(replayOutcome([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)])).toBe('a term in the log falls')
+    expect(replayOutcome([...raw(records, 20), ...contents([save(9, { entries: [entry(9, 1), entry(10, 3)] })], 25)])).toBe(
+      'a term in the log falls',
+    )
     const hinted = replay([...raw(records, 20), ...contents([{ kind: 'hint', commitIndex: 1 }], 25)])
     expect(hinted.ok && hinted.value.commitIndex).toBe(10)
   })

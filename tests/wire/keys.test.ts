@@ -1,7 +1,7 @@
 import { createHmac, hkdfSync } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { keysOf } from '../../shared/wire/keys.ts'
-import { formatLink, isPractice, isSecret, mintPracticeSecret, mintSecret, parseFragment } from '../../shared/wire/share-link.ts'
+import { formatLink, isPractice, isSecret, createPracticeSecret, createSecret, parseFragment } from '../../shared/wire/share-link.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const ZERO = 'AAAAAAAAAAAAAAAAAAAAAA'
@@ -42,7 +42,7 @@ describe('key derivation', () => {
 
   test("derived keys match Node's HKDF-SHA256", () => {
     for (let k = 0; k < 50; k++) {
-      const secret = mintSecret(createHmac('sha256', 'seed').update(String(k)).digest().subarray(0, 16))
+      const secret = createSecret(createHmac('sha256', 'seed').update(String(k)).digest().subarray(0, 16))
       const { room, signalKey } = keysOf(secret)
       expect({ room, signalKey: hex(signalKey) }).toEqual(chain(secret))
     }
@@ -51,10 +51,10 @@ describe('key derivation', () => {
   test('a secret is 16 bytes in base64url, and other lengths throw', () => {
     for (let k = 0; k < 200; k++) {
       const bytes = createHmac('sha256', 'bytes').update(String(k)).digest().subarray(0, 16)
-      expect(mintSecret(bytes)).toBe(bytes.toString('base64url'))
-      expect(isSecret(mintSecret(bytes))).toBe(true)
+      expect(createSecret(bytes)).toBe(bytes.toString('base64url'))
+      expect(isSecret(createSecret(bytes))).toBe(true)
     }
-    expect(() => mintSecret(new Uint8Array(15))).toThrow('16 bytes')
+    expect(() => createSecret(new Uint8Array(15))).toThrow('16 bytes')
     expect(() => keysOf('short')).toThrow('not a secret')
   })
 
@@ -100,9 +100,9 @@ describe('share links', () => {
 
 test("a practice list's secret has the practice prefix and 80 random bits", () => {
   const bytes = Uint8Array.from({ length: 16 }, (_, at) => at)
-  const secret = mintPracticeSecret(bytes)
+  const secret = createPracticeSecret(bytes)
   expect(secret).toBe(`practice${COUNTING.slice(8)}`)
   expect(isSecret(secret) && isPractice(secret)).toBe(true)
-  expect(isPractice(mintSecret(bytes))).toBe(false)
-  expect(mintPracticeSecret(bytes.with(15, 0))).not.toBe(secret)
+  expect(isPractice(createSecret(bytes))).toBe(false)
+  expect(createPracticeSecret(bytes.with(15, 0))).not.toBe(secret)
 })

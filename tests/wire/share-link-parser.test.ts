@@ -1,7 +1,7 @@
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
 import { cleanFragment, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
-import { formatLink, mintSecret } from '../../shared/wire/share-link.ts'
+import { formatLink, createSecret } from '../../shared/wire/share-link.ts'
 
 const HOST = 'lists.example:3000'
 const SECRET = 'AAECAwQFBgcICQoLDA0ODw'
@@ -67,7 +67,7 @@ describe('finding a share link in text', () => {
     const anyWrap = fc.constantFrom('.', ')', '>', '-', '_', ' and', '?a=b', '。', '”', '%22', '/', '\nsee you')
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), anyWrap, (bytes, wrap) => {
-        const secret = mintSecret(bytes)
+        const secret = createSecret(bytes)
         expect(read(`https://${HOST}${formatLink({ secret, page: 'list' })}${wrap}`)).toBe(`#${secret}`)
       }),
       { seed: 20_261_217, numRuns: 2_000 },

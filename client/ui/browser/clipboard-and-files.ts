@@ -36,4 +36,4 @@ export function saveAsFile(name: string, text: string, ending: FileEnding = '.tx
 export const isMac = /Mac|iPhone|iPad/.test(navigator.platform)
 /** Matches the phone layout: one column, with the dock and the item toolbar. */
 export const narrow = matchMedia('(max-width: 40rem)')
-export const calmMotion = matchMedia('(prefers-reduced-motion: reduce)')
+export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')

@@ -4,7 +4,7 @@ import { itemsOf } from '../../text/pasted.ts'
 import { asLines, FORMULA } from '../../text/saved-copy.ts'
 
 /** Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. */
-export function copying(visible: () => readonly Item[]): (list: HTMLElement) => () => void {
+export function copySelection(visible: () => readonly Item[]): (list: HTMLElement) => () => void {
   return (list) => {
     const oncopy = (event: ClipboardEvent): void => {
       const isField = event.target instanceof Element && event.target.matches('textarea, input:not([type=checkbox])')

@@ -9,7 +9,7 @@ addEventListener('pagehide', () => {
 })
 
 /** Returns a function that removes the handler. */
-export function beforeLeaving(handler: () => void): () => void {
+export function beforePageHide(handler: () => void): () => void {
   handlers.add(handler)
   return () => void handlers.delete(handler)
 }

@@ -1,11 +1,11 @@
 /** Limits the length of a field. `maxlength` would silently cut an emoji in half. */
-import { nameIsFull } from '../messages/general.ts'
-import { fitting } from '../../text/graphemes.ts'
+import { nameTooLongText } from '../messages/general.ts'
+import { truncateToFit } from '../../text/graphemes.ts'
 
 type Field = HTMLInputElement | HTMLTextAreaElement
 
 /** Attachment for a field. Removes whole characters beyond `max` UTF-16 units and shows a validation message. */
-export function limited(max: number): (field: Field) => () => void {
+export function limitLength(max: number): (field: Field) => () => void {
   return (field) => {
     const controller = new AbortController()
     const on = (type: string, listener: (event: Event) => void): void =>
@@ -26,7 +26,7 @@ export function limited(max: number): (field: Field) => () => void {
 }
 
 function reportTooLong(field: Field, max: number): void {
-  field.setCustomValidity(nameIsFull(max))
+  field.setCustomValidity(nameTooLongText(max))
   field.reportValidity()
 }
 
@@ -36,8 +36,8 @@ function truncate(field: Field, max: number): boolean {
   if (value.length <= max) return false
   const caret = field.selectionStart ?? value.length
   const after = value.slice(caret)
-  const before = fitting(value.slice(0, caret), Math.max(max - after.length, 0))
-  field.value = before + fitting(after, max - before.length)
+  const before = truncateToFit(value.slice(0, caret), Math.max(max - after.length, 0))
+  field.value = before + truncateToFit(after, max - before.length)
   field.setSelectionRange(before.length, before.length)
   return true
 }

@@ -18,7 +18,7 @@ export type Pasted = { readonly words: string } | { readonly items: readonly New
  * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include the field's existing
  * text.
  */
-export function takePaste(
+export function handlePaste(
   event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement },
   add: (items: readonly NewItem[]) => void,
 ): void {

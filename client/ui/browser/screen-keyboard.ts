@@ -1,5 +1,5 @@
 /** Sets the CSS variable `--keyboard` to the height that the on-screen keyboard covers. Returns a cleanup function. */
-export function fitKeyboard(): (() => void) | undefined {
+export function trackKeyboardHeight(): (() => void) | undefined {
   const viewport = window.visualViewport
   if (viewport === null) return
   const update = () => {

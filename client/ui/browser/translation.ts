@@ -12,11 +12,11 @@ interface Translation {
 }
 
 /** Starts observing `page`. Returns a cleanup function. */
-export function bearTranslation(page: Node): () => void {
+export function tolerateTranslation(page: Node): () => void {
   const translations = new Translations()
   const observer = new MutationObserver((records) => {
     // Discard the mutation records caused by our own repairs.
-    if (translations.follow(records)) observer.takeRecords()
+    if (translations.handleMutations(records)) observer.takeRecords()
   })
   observer.observe(page, { childList: true, characterData: true, subtree: true })
   return () => observer.disconnect()
@@ -28,7 +28,7 @@ class Translations {
   readonly #originals = new WeakMap<Node, readonly Text[]>()
 
   /** Repairs the DOM after a batch of mutations. Returns true if anything had to be changed. */
-  follow(records: readonly MutationRecord[]): boolean {
+  handleMutations(records: readonly MutationRecord[]): boolean {
     const replaced = new Map<ChildNode, readonly ChildNode[]>()
     const touched = new Set<Text>()
     const written = new Set<Text>()
@@ -42,7 +42,8 @@ class Translations {
       }
       const replacement = record.addedNodes[0] as ChildNode | undefined
       // Only a translator replaces one node with another in a single mutation. Svelte never does.
-      if (replacement !== undefined && !removed.includes(replacement) && removed.some((node) => this.#hasText(node))) replaced.set(replacement, removed)
+      if (replacement !== undefined && !removed.includes(replacement) && removed.some((node) => this.#hasText(node)))
+        replaced.set(replacement, removed)
     }
     for (const text of written) if (this.#byOriginal.has(text)) touched.add(text)
     for (const [replacement, nodes] of replaced) this.#reinsert(replacement, nodes, written)

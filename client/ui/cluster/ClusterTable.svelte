@@ -6,17 +6,17 @@
   import { byNumber, hueOf } from '../../flags.ts'
   import type { Offer, ClusterView, Tab, Action } from '../../view.ts'
   import Icon from '../components/Icon.svelte'
-  import type { Details, LaterParts } from '../components/lazy-parts.ts'
+  import type { ClusterRowDetails, LazyParts } from '../components/lazy-parts.ts'
   import Later from '../components/Lazy.svelte'
   import Said from '../components/UserText.svelte'
   import MissingCard from '../list/MissingCard.svelte'
-  import { CLUSTER, fleetAtHelm, nameOfTab, roleOf, standingOf } from '../messages/cluster.ts'
-  import { sentences, WORDS } from '../messages/general.ts'
-  import { obstacleWords } from '../messages/ice-problems.ts'
+  import { CLUSTER, leadershipText, nameOfTab, roleOf, tabStatusText } from '../messages/cluster.ts'
+  import { sentences, GENERAL } from '../messages/general.ts'
+  import { iceProblemText } from '../messages/ice-problems.ts'
 
   interface Props {
     fleet: ClusterView
-    parts: LaterParts
+    parts: LazyParts
     whole: boolean
     /** Set if there is no leader and the user may force a new cluster without the missing devices. */
     offer: Offer | null
@@ -80,7 +80,7 @@
                 <Flag flag={tab.person.flag} size={16} /><span><Said words={details?.nameOf(tab) ?? nameOfTab(tab)} /></span>
               </span>
             </th>
-            <td class="role"><Said words={standingOf(tab, shown, Date.now())} /></td>
+            <td class="role"><Said words={tabStatusText(tab, shown, Date.now())} /></td>
             <td class="number">{tab.term ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.lastIndex ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.commitIndex ?? CLUSTER.unknown}</td>
@@ -94,30 +94,30 @@
   </div>
 {/snippet}
 
-<aside class={whole ? 'whole' : 'panel'} aria-label={WORDS.cluster} tabindex="-1" {@attach manageFocus}>
+<aside class={whole ? 'whole' : 'panel'} aria-label={GENERAL.cluster} tabindex="-1" {@attach manageFocus}>
   {#if !whole}<header>
       <div>
-        <h2>{WORDS.cluster}</h2>
+        <h2>{GENERAL.cluster}</h2>
         {#if term !== null}<span>{CLUSTER.term} {term}</span>{/if}
       </div>
       <button
         type="button"
         class="button square"
-        aria-label={WORDS.wholeWindow}
+        aria-label={GENERAL.wholeWindow}
         onclick={() => onaction({ do: 'panel', open: true, whole: true })}
       >
         <Icon name="expand" />
       </button>
-      <button type="button" class="button square" aria-label={WORDS.closeCluster} onclick={() => onaction({ do: 'panel', open: false })}
+      <button type="button" class="button square" aria-label={GENERAL.closeCluster} onclick={() => onaction({ do: 'panel', open: false })}
         ><Icon name="close" /></button
       >
     </header>
-    <p><Said words={fleetAtHelm(shown)} /></p>{/if}
+    <p><Said words={leadershipText(shown)} /></p>{/if}
   <Later load={parts.cluster} props={{ fleet, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
     <div class="room"></div>
     {@render table(null)}
   </Later>
-  {#if fleet.obstacle}<p class="obstacle">{sentences(WORDS.notDirect, obstacleWords(fleet.obstacle))}</p>{/if}
+  {#if fleet.obstacle}<p class="obstacle">{sentences(GENERAL.notDirect, iceProblemText(fleet.obstacle))}</p>{/if}
 </aside>
 
 <style>

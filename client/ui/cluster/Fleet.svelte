@@ -6,12 +6,12 @@
    */
   import { isAlone } from '../list/offline-status.ts'
   import Boat from './Boat.svelte'
-  import { held } from '../components/delayed.svelte.ts'
-  import { calmMotion } from '../browser/clipboard-and-files.ts'
+  import { sustained } from '../components/delayed.svelte.ts'
+  import { reducedMotion } from '../browser/clipboard-and-files.ts'
   import Said from '../components/UserText.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
   import type { ClusterView, Tab } from '../../view.ts'
-  import { CLUSTER, fleetAtHelm, fleetWords } from '../messages/cluster.ts'
+  import { CLUSTER, leadershipText, clusterStatusText } from '../messages/cluster.ts'
 
   interface Props {
     fleet: ClusterView
@@ -32,10 +32,10 @@
   const NARROW_MAX = 5
   /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
   const SLIDING_MAX = 16
-  const sending = held(() => fleet.sending > 0, 400)
-  const choosing = held(() => fleet.mood === 'choosing', 600)
+  const sending = sustained(() => fleet.sending > 0, 400)
+  const choosing = sustained(() => fleet.mood === 'choosing', 600)
 
-  let status = $derived(words ?? fleetWords(fleet, { sending: sending.on, choosing: choosing.on }))
+  let status = $derived(words ?? clusterStatusText(fleet, { sending: sending.on, choosing: choosing.on }))
   let pending = $derived(words === null && !isAlone(fleet) && (fleet.mood === 'too-few' || sending.on || choosing.on))
   let count = $derived(fleet.tabs.length)
   let drawn: readonly SmallBoat[] = []
@@ -68,7 +68,7 @@
   }
 
   /** No animation in large clusters: while a whole classroom joins, boats would move constantly in every tab. */
-  const skipsAnimation = (): boolean => calmMotion.matches || count > SLIDING_MAX
+  const skipsAnimation = (): boolean => reducedMotion.matches || count > SLIDING_MAX
 
   function along(node: Element, { nth }: { nth: number }) {
     if (skipsAnimation()) return { duration: 0 }
@@ -98,7 +98,7 @@
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
 <span id="fleet" hidden><Said words={CLUSTER.label(status.join(''))} /></span>
-<span class="hide" id="helm"><Said words={fleetAtHelm(fleet)} /></span>
+<span class="hide" id="helm"><Said words={leadershipText(fleet)} /></span>
 
 <style>
   .fleet {

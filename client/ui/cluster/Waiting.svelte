@@ -2,11 +2,11 @@
   /** Shown until the list arrives: first that the page is searching for peers, then why it is still waiting and what the user can do. */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
-  import { linksHere } from '../list/phone-links.ts'
+  import { linksAtOtherOrigins } from '../list/phone-links.ts'
   import OnServer from '../list/KeeperOffer.svelte'
-  import type { Alone, View, Action } from '../../view.ts'
-  import { sentences, WORDS } from '../messages/general.ts'
-  import { obstacleWords } from '../messages/ice-problems.ts'
+  import type { WaitReason, View, Action } from '../../view.ts'
+  import { sentences, GENERAL } from '../messages/general.ts'
+  import { iceProblemText } from '../messages/ice-problems.ts'
 
   let { view, onremind, onaction }: { view: View; onremind: () => void; onaction: (action: Action) => void } = $props()
 
@@ -15,17 +15,17 @@
   let iceProblem = $derived(view.fleet.obstacle ?? null)
   let { onServer } = $derived(view)
 
-  const REASONS: { readonly [why in Alone]: readonly [string, string] } = $derived({
-    nobody: [WORDS.waiting, WORDS.waitingMore],
-    networks: [WORDS.apart, sentences(iceProblem === null ? WORDS.apartHelp : obstacleWords(iceProblem), WORDS.apartMore)],
-    older: [WORDS.older, WORDS.olderMore],
-    browser: [WORDS.noLinks, WORDS.noLinksMore],
-    server: [WORDS.noServer, WORDS.noServerMore],
-    full: [WORDS.full, WORDS.fullMore],
+  const REASONS: { readonly [why in WaitReason]: readonly [string, string] } = $derived({
+    nobody: [GENERAL.waiting, GENERAL.waitingMore],
+    networks: [GENERAL.apart, sentences(iceProblem === null ? GENERAL.apartHelp : iceProblemText(iceProblem), GENERAL.apartMore)],
+    older: [GENERAL.older, GENERAL.olderMore],
+    browser: [GENERAL.noLinks, GENERAL.noLinksMore],
+    server: [GENERAL.noServer, GENERAL.noServerMore],
+    full: [GENERAL.full, GENERAL.fullMore],
   })
 
   /** Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout shift. */
-  const elsewhere = linksHere(location.href)
+  const elsewhere = linksAtOtherOrigins(location.href)
 
   const QUIET_MS = 400
   let long = $state(false)
@@ -37,14 +37,14 @@
 
 <div class="wait">
   {#if why === null}
-    <h1 class="sea" class:quiet={!long}>{WORDS.looking}</h1>
+    <h1 class="sea" class:quiet={!long}>{GENERAL.looking}</h1>
   {:else}
     <h1 class="sea">{REASONS[why][0]}</h1>
     <p>{REASONS[why][1]}</p>
     {#if why === 'nobody'}
       {#await elsewhere then links}
         {#if links.length > 0}
-          <p class="here">{WORDS.otherAddresses}</p>
+          <p class="here">{GENERAL.otherAddresses}</p>
           <div class="acts">
             {#each links as link (link)}<a class="button solid" href={link} dir="ltr">{new URL(link).host}</a>{/each}
           </div>
@@ -53,9 +53,9 @@
     {/if}
     <div class="acts">
       {#if why === 'nobody'}
-        <button type="button" class="button line" onclick={onremind}><Icon name="copy" />{WORDS.copyReminder}</button>
+        <button type="button" class="button line" onclick={onremind}><Icon name="copy" />{GENERAL.copyReminder}</button>
       {/if}
-      <a class="button text" href="./">{WORDS.goToMyLists}</a>
+      <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>
     {#if why === 'nobody' && onServer !== null}<div class="server">
         <OnServer copy={onServer} isWaiting onkeep={(on) => onaction({ do: 'keep-on-server', on })} />

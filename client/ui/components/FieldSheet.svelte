@@ -2,7 +2,7 @@
   /** A dialog with a single text field, for a name or a share link. */
   import Sheet from './Sheet.svelte'
   import { cleanLine } from '../../text/clean.ts'
-  import { limited } from '../browser/limited-input.ts'
+  import { limitLength } from '../browser/limited-input.ts'
 
   interface Props {
     title: string
@@ -39,7 +39,7 @@
       autocomplete="off"
       autofocus
       {@attach (field) => field.select()}
-      {@attach max !== undefined && limited(max)}
+      {@attach max !== undefined && limitLength(max)}
     />
     <button type="submit" class="button solid">{act}</button>
   </form>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The language picker. Each language is listed by its native name, and a choice applies immediately. */
   import Sheet from './Sheet.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { language, LANGUAGES, type Choice } from '../../i18n/language.svelte.ts'
 
   let { onclose }: { onclose: () => void } = $props()
@@ -14,10 +14,10 @@
   <input type="radio" {name} checked={language.choice === choice} onchange={() => void language.choose(choice)} />{words}
 {/snippet}
 
-<Sheet title={WORDS.language} {onclose}>
+<Sheet title={GENERAL.language} {onclose}>
   <fieldset>
-    <legend class="hide">{WORDS.language}</legend>
-    <label>{@render option('browser', WORDS.asTheBrowser)}</label>
+    <legend class="hide">{GENERAL.language}</legend>
+    <label>{@render option('browser', GENERAL.asTheBrowser)}</label>
     {#each codes as code (code)}
       <label lang={code} translate="no">{@render option(code, LANGUAGES[code])}</label>
     {/each}

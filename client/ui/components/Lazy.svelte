@@ -3,7 +3,7 @@
    * Loads a component on demand. If a newer build was deployed in the meantime, the old chunk may be gone, so a failure offers a reload.
    */
   import type { Component, Snippet } from 'svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface LazyProps {
     load: () => Promise<Component<Props>>
@@ -24,7 +24,7 @@
 {:catch}
   {@render children?.()}
   <p role="alert">
-    {WORDS.partIsGone} <button type="button" class="button line small" onclick={() => location.reload()}>{WORDS.reload}</button>
+    {GENERAL.partIsGone} <button type="button" class="button line small" onclick={() => location.reload()}>{GENERAL.reload}</button>
   </p>
 {/await}
 

@@ -32,7 +32,7 @@
    */
   import Icon from './Icon.svelte'
   import { arrowOf } from '../list/keys.ts'
-  import { capOf } from '../messages/keys.ts'
+  import { keyLabel } from '../messages/keys.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { language } from '../../i18n/language.svelte.ts'
   import Said from './UserText.svelte'
@@ -166,7 +166,7 @@
         {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true"
             >{entry.keys
               .split(' ')
-              .map((key) => capOf(key, isMac))
+              .map((key) => keyLabel(key, isMac))
               .join(' ')}</kbd
           >{/if}
       </button>

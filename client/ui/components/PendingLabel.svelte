@@ -1,19 +1,19 @@
 <script lang="ts">
   /** A margin note for an edit that takes unusually long to commit: "not yet agreed", or which members it is waiting for. */
-  import { past } from './delayed.svelte.ts'
+  import { deadlinePassed } from './delayed.svelte.ts'
   import Said from './UserText.svelte'
   import type { Millis, Person } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { waitsFor } from '../messages/recovery.ts'
 
   let { since, away }: { since: Millis; away: readonly Person[] | null } = $props()
 
   const LATE_MS = 2_000
-  const late = past(() => since + LATE_MS)
+  const late = deadlinePassed(() => since + LATE_MS)
 </script>
 
 {#if late.on}<span class="say" class:calm={away !== null}
-    ><span><Said words={away === null ? WORDS.notYetAgreed : waitsFor(away)} /></span></span
+    ><span><Said words={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
   >{/if}
 
 <style>

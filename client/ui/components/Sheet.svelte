@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
   import Icon from './Icon.svelte'
   import Said from './UserText.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     title: string
@@ -67,7 +67,7 @@
   <div class="inside">
     <header>
       <h2 {id}><Said words={title} /></h2>
-      <button type="button" class="button square" aria-label={WORDS.close} onclick={close}><Icon name="close" /></button>
+      <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}><Icon name="close" /></button>
     </header>
     <div class="body">{@render children()}</div>
   </div>

@@ -3,7 +3,7 @@
   import { showCaret } from '../rows/caret.ts'
   import Icon from './Icon.svelte'
   import Said from './UserText.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     words: string
@@ -41,7 +41,7 @@
 >
   <span><Said {words} /></span>
   {#if label === null}
-    <button type="button" class="button small square" aria-label={WORDS.dismiss} onclick={onend}><Icon name="close" /></button>
+    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}><Icon name="close" /></button>
   {:else}
     <button type="button" class="button small act" onclick={onact}>{label}</button>
   {/if}

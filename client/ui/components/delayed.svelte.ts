@@ -6,7 +6,7 @@ interface DelayedFlag {
 }
 
 /** Turns on once `condition` has been true continuously for `ms`, and off as soon as it is false. Call during component initialization. */
-export function held(condition: () => boolean, ms: number): DelayedFlag {
+export function sustained(condition: () => boolean, ms: number): DelayedFlag {
   const holds = $derived(condition())
   let lasted = $state(false)
   $effect(() => {
@@ -25,7 +25,7 @@ export function held(condition: () => boolean, ms: number): DelayedFlag {
 }
 
 /** Turns on once the clock passes `moment` (null: never). Call during component initialization. */
-export function past(moment: () => Millis | null): DelayedFlag {
+export function deadlinePassed(moment: () => Millis | null): DelayedFlag {
   const due = $derived(moment())
   let reached = $state<Millis | null>(null)
   $effect(() => {

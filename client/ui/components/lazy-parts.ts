@@ -18,7 +18,7 @@ import type {
 } from '../../view.ts'
 
 /** Extra content that the visualizer adds to each row of the cluster table. */
-export interface Details {
+export interface ClusterRowDetails {
   /** The name by which the visualizer distinguishes several tabs of one user, or null. */
   readonly nameOf: (tab: Tab) => string | null
   /** Renders the tail of the tab's log. */
@@ -29,7 +29,7 @@ export interface ClusterProps extends Record<string, unknown> {
   readonly fleet: ClusterView
   /** Called once, with a getter for the state that the visualizer shows, so that the panel's text and table stay in sync with it. */
   readonly ondrawn: (then: () => ClusterView) => void
-  readonly table: Snippet<[Details]>
+  readonly table: Snippet<[ClusterRowDetails]>
   /** The panel fills the whole window. */
   readonly whole: boolean
   readonly onaction: (action: Action) => void
@@ -40,7 +40,7 @@ export interface SheetsProps extends Record<string, unknown> {
   readonly view: View
   readonly name: string
   readonly link: string
-  readonly parts: LaterParts
+  readonly parts: LazyParts
   readonly onaction: (action: Action) => void
 }
 
@@ -55,7 +55,7 @@ export interface ShareProps extends Record<string, unknown> {
   readonly onclose: () => void
 }
 
-export interface BringInProps extends Record<string, unknown> {
+export interface ImportProps extends Record<string, unknown> {
   /** The dropped files or pasted text. Null if the user picks the source in the sheet. */
   readonly what: readonly File[] | string | null
   /** The items already on the list. */
@@ -97,7 +97,7 @@ export interface ListProps extends Record<string, unknown> {
   readonly screen: ListScreen
   /** `link`: the share link of the list on whose page the action happened. */
   readonly onaction: (action: Action, link: string) => void
-  readonly parts: LaterParts
+  readonly parts: LazyParts
 }
 
 export interface PracticeProps extends Record<string, unknown> {
@@ -106,12 +106,12 @@ export interface PracticeProps extends Record<string, unknown> {
   readonly onaction: (action: Action) => void
 }
 
-export interface LaterParts {
+export interface LazyParts {
   /** The animated cluster visualizer, which also renders the table. */
   readonly cluster: () => Promise<Component<ClusterProps>>
   readonly sheets: () => Promise<Component<SheetsProps>>
   readonly share: () => Promise<Component<ShareProps>>
-  readonly bringIn: () => Promise<Component<BringInProps>>
+  readonly bringIn: () => Promise<Component<ImportProps>>
   readonly history: () => Promise<Component<HistoryProps>>
   readonly save: () => Promise<Component<SaveProps>>
   readonly saveAll: () => Promise<Component<SaveAllProps>>

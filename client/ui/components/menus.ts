@@ -7,13 +7,13 @@ import { languageEntry, themeEntry } from './setting-entries.ts'
 import { asMessage } from '../../text/message.ts'
 import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
-import { short, WORDS, youAre } from '../messages/general.ts'
-import { conflictWords } from '../messages/recovery.ts'
-import { copiedWords, IN_AND_OUT } from '../messages/import-export.ts'
-import { ALL_DONE, isTyping, ITEM, standingWords } from '../messages/items.ts'
+import { short, GENERAL, youAre } from '../messages/general.ts'
+import { conflictTexts } from '../messages/recovery.ts'
+import { copiedText, IMPORT_EXPORT } from '../messages/import-export.ts'
+import { ALL_DONE, typingText, ITEM, itemStatusText } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
-import { hasThis, TAKING } from '../messages/taking.ts'
-import { theirs } from '../messages/user-text.ts'
+import { holderText, TAKING } from '../messages/taking.ts'
+import { isolate } from '../messages/user-text.ts'
 
 export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'stored' | 'did' | 'history' | 'me'>): readonly MenuEntry[] {
   const step = (label: string, to: 'up' | 'down' | 'top' | 'end', keys: string): MenuEntry => ({
@@ -28,25 +28,25 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
   const made = madeBy(view.did(item.id), view.me)
   const typist = controls.typists.at(item.id)?.[0]
   return [
-    ...(typist === undefined ? [] : [{ is: 'words', label: isTyping(typist, false) } as const]),
-    { is: 'words', label: standingWords(item, view.stored(item.id)) },
-    ...(item.holder === undefined ? [] : [{ is: 'words', label: hasThis(item.holder) } as const]),
+    ...(typist === undefined ? [] : [{ is: 'words', label: typingText(typist, false) } as const]),
+    { is: 'words', label: itemStatusText(item, view.stored(item.id)) },
+    ...(item.holder === undefined ? [] : [{ is: 'words', label: holderText(item.holder) } as const]),
     ...(made === null ? [] : [{ is: 'words', label: made } as const]),
     ...(item.other === undefined ? [] : otherEntries(item.id, item.other.text, controls)),
-    ...(controls.apart.conflicts.get(item.id) ?? []).flatMap((conflict) => conflictEntries(conflict, controls)),
+    ...(controls.offline.conflicts.get(item.id) ?? []).flatMap((conflict) => conflictEntries(conflict, controls)),
     ...linksIn(item.text).map((link) => openEntry(link, linksIn(item.text).length > 1)),
-    { is: 'act', label: WORDS.edit, keys: 'Enter', act: () => controls.edit(item.id) },
-    { is: 'act', label: item.done ? WORDS.notDone : WORDS.done, keys: 'Space', act: () => controls.check(item.id, !item.done) },
+    { is: 'act', label: GENERAL.edit, keys: 'Enter', act: () => controls.edit(item.id) },
+    { is: 'act', label: item.done ? GENERAL.notDone : GENERAL.done, keys: 'Space', act: () => controls.check(item.id, !item.done) },
     ...takeEntries(item, controls),
     { is: 'line' },
-    step(WORDS.moveUp, 'up', 'Alt ↑'),
-    step(WORDS.moveDown, 'down', 'Alt ↓'),
-    step(WORDS.moveToTop, 'top', 'Alt Home'),
-    step(WORDS.moveToEnd, 'end', 'Alt End'),
+    step(GENERAL.moveUp, 'up', 'Alt ↑'),
+    step(GENERAL.moveDown, 'down', 'Alt ↓'),
+    step(GENERAL.moveToTop, 'top', 'Alt Home'),
+    step(GENERAL.moveToEnd, 'end', 'Alt End'),
     { is: 'line' },
     { is: 'act', label: DELETED.history, off: view.history(item.id) === null, act: () => controls.showHistory(item.id) },
-    { is: 'act', label: WORDS.copy, act: () => void copy(item.text, controls) },
-    { is: 'act', label: WORDS.delete, keys: 'Del', tone: 'trouble', act: () => controls.delete(item.id) },
+    { is: 'act', label: GENERAL.copy, act: () => void copy(item.text, controls) },
+    { is: 'act', label: GENERAL.delete, keys: 'Del', tone: 'trouble', act: () => controls.delete(item.id) },
   ]
 }
 
@@ -59,29 +59,29 @@ function takeEntries({ id, done, holder }: Item, controls: Controls): readonly M
 }
 
 function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
-  const label = isOneOfMany ? `${WORDS.openLink}: ${theirs(short(text))}` : WORDS.openLink
+  const label = isOneOfMany ? `${GENERAL.openLink}: ${isolate(short(text))}` : GENERAL.openLink
   return { is: 'act', label, act: () => void window.open(href, '_blank', 'noopener,noreferrer') }
 }
 
 /** Entries for resolving a conflicting edit of the item's text. */
 function otherEntries(id: ItemId, text: string, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'act', label: ITEM.useMineOf(theirs(short(text))), act: () => controls.action({ do: 'use-other', id }) },
-    { is: 'act', label: WORDS.fine, act: () => controls.action({ do: 'keep-this', id }) },
+    { is: 'act', label: ITEM.useMineOf(isolate(short(text))), act: () => controls.action({ do: 'use-other', id }) },
+    { is: 'act', label: GENERAL.fine, act: () => controls.action({ do: 'keep-this', id }) },
     { is: 'line' },
   ]
 }
 
 /** Entries for resolving a conflict left by reconciliation. */
 function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
-  const [words, use] = conflictWords(conflict, controls.apart.device)
+  const [words, use] = conflictTexts(conflict, controls.offline.device)
   const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
     is: 'act',
     label,
     act: () => controls.action({ do: act, conflict: conflict.id }),
   })
-  if (use === null) return [entry(`${WORDS.fine}: ${words}`, 'fine'), { is: 'line' }]
-  return [entry(`${use}: ${words}`, 'use-that'), entry(WORDS.fine, 'fine'), { is: 'line' }]
+  if (use === null) return [entry(`${GENERAL.fine}: ${words}`, 'fine'), { is: 'line' }]
+  return [entry(`${use}: ${words}`, 'use-that'), entry(GENERAL.fine, 'fine'), { is: 'line' }]
 }
 
 interface ListMenuActions {
@@ -92,45 +92,45 @@ interface ListMenuActions {
 
 /** The frequently used actions. The rest are in the "More" and "Settings" submenus. */
 export function listMenu(view: View, controls: Controls, actions: ListMenuActions): readonly MenuEntry[] {
-  const done = controls.finished
+  const done = controls.doneCount
   const can = view.can.edit
   return [
     // Wider layouts have a separate search button.
-    ...(narrow.matches ? [{ is: 'act', label: WORDS.search, keys: '/', act: actions.search } as const] : []),
-    { is: 'act', label: WORDS.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.action({ do: 'undo', of: null }) },
-    ...(view.can.redo === null ? [] : [{ is: 'act', label: WORDS.redo, act: () => controls.action({ do: 'redo' }) } as const]),
+    ...(narrow.matches ? [{ is: 'act', label: GENERAL.search, keys: '/', act: actions.search } as const] : []),
+    { is: 'act', label: GENERAL.undo, keys: 'Ctrl Z', off: view.can.undo === null, act: () => controls.action({ do: 'undo', of: null }) },
+    ...(view.can.redo === null ? [] : [{ is: 'act', label: GENERAL.redo, act: () => controls.action({ do: 'redo' }) } as const]),
     { is: 'line' },
-    controls.folded > 0
-      ? { is: 'act', label: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
-      : { is: 'act', label: ALL_DONE.hideSo(done), off: done === 0, act: () => controls.fold() },
+    controls.hiddenCount > 0
+      ? { is: 'act', label: ALL_DONE.showSo(controls.hiddenCount), act: () => controls.showDone() }
+      : { is: 'act', label: ALL_DONE.hideSo(done), off: done === 0, act: () => controls.hideDone() },
     ...(done > 0 && can ? allDoneEntries(done, controls) : []),
     { is: 'line' },
-    { is: 'act', label: IN_AND_OUT.copyAsText, act: () => void copyAll(view, controls) },
-    { is: 'act', label: `${IN_AND_OUT.bringIn}…`, off: !can, act: () => controls.bringIn(null) },
+    { is: 'act', label: IMPORT_EXPORT.copyAsText, act: () => void copyAll(view, controls) },
+    { is: 'act', label: `${IMPORT_EXPORT.bringIn}…`, off: !can, act: () => controls.openImport(null) },
     { is: 'line' },
-    { is: 'act', label: `${WORDS.more}…`, act: actions.more },
-    { is: 'act', label: `${WORDS.settings}…`, act: actions.settings },
+    { is: 'act', label: `${GENERAL.more}…`, act: actions.more },
+    { is: 'act', label: `${GENERAL.settings}…`, act: actions.settings },
   ]
 }
 
 export function moreMenu({ can }: View, controls: Controls, rename: () => void): readonly MenuEntry[] {
   return [
-    { is: 'act', label: WORDS.rename, off: !can.edit, act: rename },
+    { is: 'act', label: GENERAL.rename, off: !can.edit, act: rename },
     { is: 'act', label: DELETED.menu, off: !can.edit, act: () => (controls.sheet = 'deleted') },
-    { is: 'act', label: WORDS.saveACopy, act: () => (controls.sheet = 'save') },
+    { is: 'act', label: GENERAL.saveACopy, act: () => (controls.sheet = 'save') },
     { is: 'line' },
-    { is: 'act', label: `${WORDS.forgetThisList}…`, tone: 'trouble', act: () => (controls.sheet = 'forget') },
+    { is: 'act', label: `${GENERAL.forgetThisList}…`, tone: 'trouble', act: () => (controls.sheet = 'forget') },
   ]
 }
 
 /** The submenu of per-browser settings. */
 export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'switch', label: WORDS.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
+    { is: 'switch', label: GENERAL.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
     themeEntry(),
     languageEntry(() => (controls.sheet = 'language')),
     userNameEntry(me, controls),
-    { is: 'act', label: WORDS.keyboard, keys: '?', act: () => (controls.sheet = 'keys') },
+    { is: 'act', label: GENERAL.keyboard, keys: '?', act: () => (controls.sheet = 'keys') },
   ]
 }
 
@@ -145,11 +145,11 @@ function userNameEntry(me: Person, controls: Controls): MenuEntry {
   return { is: 'act', label: youAre(me), act: () => (controls.sheet = 'name') }
 }
 
-async function copy(text: string, controls: Controls, copied: string = WORDS.textCopied): Promise<void> {
-  controls.tell((await copyText(text)) ? copied : WORDS.notCopied)
+async function copy(text: string, controls: Controls, copied: string = GENERAL.textCopied): Promise<void> {
+  controls.showToast((await copyText(text)) ? copied : GENERAL.notCopied)
 }
 
 /** Copies the whole list to the clipboard, formatted for a chat message. */
 export async function copyAll({ list }: View, controls: Controls): Promise<void> {
-  if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedWords(list.items.length))
+  if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedText(list.items.length))
 }

@@ -1,10 +1,10 @@
 /** Settings entries shared by the front page's menu and the list menu. */
 import type { MenuChoice, MenuEntry } from './Menu.svelte'
 import { settings, type Theme } from '../settings.svelte.ts'
-import { WORDS } from '../messages/general.ts'
+import { GENERAL } from '../messages/general.ts'
 
 export function languageEntry(act: () => void): MenuEntry {
-  return { is: 'act', label: `${WORDS.language}…`, act }
+  return { is: 'act', label: `${GENERAL.language}…`, act }
 }
 
 export function themeEntry(): MenuEntry {
@@ -14,6 +14,10 @@ export function themeEntry(): MenuEntry {
     chosen: settings.theme === theme,
     act: () => (settings.theme = theme),
   })
-  const options = [choice('system', WORDS.asTheSystem, 'half'), choice('light', WORDS.light, 'sun'), choice('dark', WORDS.dark, 'moon')]
-  return { is: 'choices', label: WORDS.theme, options }
+  const options = [
+    choice('system', GENERAL.asTheSystem, 'half'),
+    choice('light', GENERAL.light, 'sun'),
+    choice('dark', GENERAL.dark, 'moon'),
+  ]
+  return { is: 'choices', label: GENERAL.theme, options }
 }

@@ -6,22 +6,22 @@
   import FrontEntry from './FrontEntry.svelte'
   import Icon from '../components/Icon.svelte'
   import Later from '../components/Lazy.svelte'
-  import type { LaterParts } from '../components/lazy-parts.ts'
+  import type { LazyParts } from '../components/lazy-parts.ts'
   import Logo from '../components/Logo.svelte'
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { languageEntry, themeEntry } from '../components/setting-entries.ts'
   import PracticeDoor from './PracticeLink.svelte'
   import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
-  import { limited } from '../browser/limited-input.ts'
+  import { limitLength } from '../browser/limited-input.ts'
   import type { FrontScreen, ListSummary, Action } from '../../view.ts'
-  import { ownName } from '../../i18n/default-names.ts'
-  import { forgetTitle, forgetWords, PROBLEMS } from '../messages/front.ts'
-  import { WORDS, youAre } from '../messages/general.ts'
-  import { EVERYTHING, IN_AND_OUT } from '../messages/import-export.ts'
-  import { theirs } from '../messages/user-text.ts'
+  import { customName } from '../../i18n/default-names.ts'
+  import { forgetTitle, forgetWarning, PROBLEMS } from '../messages/front.ts'
+  import { GENERAL, youAre } from '../messages/general.ts'
+  import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
+  import { isolate } from '../messages/user-text.ts'
 
-  let { screen, parts, onaction }: { screen: FrontScreen; parts: LaterParts; onaction: (action: Action) => void } = $props()
+  let { screen, parts, onaction }: { screen: FrontScreen; parts: LazyParts; onaction: (action: Action) => void } = $props()
 
   const NAME_MAX = 200
   let name = $state('')
@@ -55,7 +55,7 @@
   function entriesOf(of: 'page' | ListSummary): readonly MenuEntry[] {
     if (of === 'page') {
       return [
-        { is: 'act', label: `${IN_AND_OUT.bringIn}…`, act: () => (sheet = { is: 'bring-in', what: null }) },
+        { is: 'act', label: `${IMPORT_EXPORT.bringIn}…`, act: () => (sheet = { is: 'bring-in', what: null }) },
         { is: 'line' },
         themeEntry(),
         languageEntry(() => (sheet = { is: 'language' })),
@@ -64,52 +64,52 @@
     }
     return [
       // A rename is a replicated edit, so it needs the list to be open.
-      { is: 'act', label: `${WORDS.rename}…`, act: () => onaction({ do: 'open', link: of.link, toRename: true }) },
-      { is: 'act', label: WORDS.share, act: () => (sheet = { is: 'share', list: of }) },
-      { is: 'act', label: `${WORDS.saveACopy}…`, act: () => (sheet = { is: 'save', list: of }) },
-      { is: 'act', label: `${WORDS.forget}…`, tone: 'trouble', act: () => (sheet = { is: 'forget', list: of }) },
+      { is: 'act', label: `${GENERAL.rename}…`, act: () => onaction({ do: 'open', link: of.link, toRename: true }) },
+      { is: 'act', label: GENERAL.share, act: () => (sheet = { is: 'share', list: of }) },
+      { is: 'act', label: `${GENERAL.saveACopy}…`, act: () => (sheet = { is: 'save', list: of }) },
+      { is: 'act', label: `${GENERAL.forget}…`, tone: 'trouble', act: () => (sheet = { is: 'forget', list: of }) },
     ]
   }
 </script>
 
-<svelte:head><title>{WORDS.app}</title></svelte:head>
+<svelte:head><title>{GENERAL.app}</title></svelte:head>
 
 <main class="front">
   <header>
-    <span class="home"><Logo size={32} />{WORDS.app}</span>
+    <span class="home"><Logo size={32} />{GENERAL.app}</span>
     <span class="grow"></span>
     <button
       type="button"
       class="button square"
-      aria-label={WORDS.settings}
+      aria-label={GENERAL.settings}
       aria-haspopup="menu"
       onclick={(event) => (menu = { of: 'page', opener: event.currentTarget })}><Icon name="more" /></button
     >
   </header>
 
-  {#if isFirst}<h1 class="claim">{WORDS.whatItIs}</h1>{/if}
+  {#if isFirst}<h1 class="claim">{GENERAL.whatItIs}</h1>{/if}
   <form class="new" {onsubmit}>
     <span class="plus"><Icon name="plus" size={28} /></span>
     <input
       dir="auto"
-      aria-label={WORDS.nameANewList}
-      placeholder={WORDS.nameANewList}
+      aria-label={GENERAL.nameANewList}
+      placeholder={GENERAL.nameANewList}
       enterkeyhint="go"
       autocomplete="off"
       bind:value={name}
       bind:this={field}
-      {@attach limited(NAME_MAX)}
+      {@attach limitLength(NAME_MAX)}
     />
     {#if cleanLine(name) === ''}
-      <button type="button" class="button text" onclick={() => (sheet = { is: 'link' })}>{WORDS.iHaveALink}</button>
+      <button type="button" class="button text" onclick={() => (sheet = { is: 'link' })}>{GENERAL.iHaveALink}</button>
     {:else}
-      <button type="submit" class="button text">{WORDS.create}</button>
+      <button type="submit" class="button text">{GENERAL.create}</button>
     {/if}
   </form>
   <p class="problem" role="alert">{screen.problem === null || sheet !== null ? '' : PROBLEMS[screen.problem]}</p>
 
   {#if screen.lists !== null && screen.lists.length > 0}
-    <h1>{WORDS.listsHere}</h1>
+    <h1>{GENERAL.listsHere}</h1>
     <ul>
       {#each screen.lists as list (list.id)}
         <FrontEntry {list} onmenu={(opener) => (menu = { of: list, opener })} />
@@ -118,11 +118,11 @@
   {/if}
   {#if screen.lists !== null}
     <footer class:first={isFirst}>
-      <p class="sea">{WORDS.sentence}</p>
+      <p class="sea">{GENERAL.sentence}</p>
       {#if !isFirst}
         <div class="more">
-          <a class="button text" href="#practice"><Icon name="flask" />{WORDS.seeHowTabsAgree}</a>
-          <a class="button text" href="./examples/index.html"><Icon name="code" />{WORDS.forYourPage}</a>
+          <a class="button text" href="#practice"><Icon name="flask" />{GENERAL.seeHowTabsAgree}</a>
+          <a class="button text" href="./examples/index.html"><Icon name="code" />{GENERAL.forYourPage}</a>
           <button type="button" class="button text" onclick={() => (sheet = { is: 'save-all' })}
             ><Icon name="copy" />{EVERYTHING.save}</button
           >
@@ -137,7 +137,7 @@
 {#if menu !== null}
   {@const { of, opener } = menu}
   <Menu
-    label={of === 'page' ? WORDS.settings : theirs(of.name)}
+    label={of === 'page' ? GENERAL.settings : isolate(of.name)}
     isNamed={of !== 'page'}
     entries={entriesOf(of)}
     {opener}
@@ -153,9 +153,9 @@
   {@const { list } = sheet}
   <AskSheet
     title={forgetTitle(list.name)}
-    text={forgetWords(list, list.pending)}
-    yes={WORDS.forget}
-    no={WORDS.keep}
+    text={forgetWarning(list, list.pending)}
+    yes={GENERAL.forget}
+    no={GENERAL.keep}
     onyes={() => {
       const { id, link } = list
       onclose()
@@ -166,9 +166,9 @@
   />
 {:else if sheet?.is === 'link'}
   <FieldSheet
-    title={WORDS.pasteTheLink}
-    label={WORDS.pasteTheLink}
-    act={WORDS.open}
+    title={GENERAL.pasteTheLink}
+    label={GENERAL.pasteTheLink}
+    act={GENERAL.open}
     problem={screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? PROBLEMS[screen.problem] : null}
     onkeep={(link) => onaction({ do: 'open', link })}
     {onclose}
@@ -191,14 +191,14 @@
   <Later load={parts.language} props={{ onclose }} />
 {:else if sheet?.is === 'name'}
   <FieldSheet
-    title={WORDS.ourNameForYou}
-    label={WORDS.yourName}
+    title={GENERAL.ourNameForYou}
+    label={GENERAL.yourName}
     value={screen.me.name}
-    act={WORDS.callMe}
+    act={GENERAL.callMe}
     max={40}
     onkeep={(entered) => {
       onclose()
-      onaction({ do: 'call-me', name: ownName(entered, screen.me.flag) })
+      onaction({ do: 'call-me', name: customName(entered, screen.me.flag) })
     }}
     {onclose}
   />

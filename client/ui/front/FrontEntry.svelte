@@ -4,13 +4,13 @@
   import Icon from '../components/Icon.svelte'
   import Said from '../components/UserText.svelte'
   import type { ListSummary } from '../../view.ts'
-  import { summaryWords } from '../messages/front.ts'
+  import { summaryTexts } from '../messages/front.ts'
   import { ITEM } from '../messages/items.ts'
 
   let { list, onmenu }: { list: ListSummary; onmenu: (opener: HTMLElement) => void } = $props()
 
   const BOATS_MAX = 5
-  let summary = $derived(summaryWords(list, Date.now()))
+  let summary = $derived(summaryTexts(list, Date.now()))
   let afloat = $derived(list.boats.some((boat) => boat.inTouch))
   let more = $derived(list.boats.length - BOATS_MAX)
 </script>

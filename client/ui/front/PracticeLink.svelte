@@ -1,15 +1,15 @@
 <script lang="ts">
   /** The link to the practice tutorial, shown to users who have no list yet. */
   import Boat from '../cluster/Boat.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   const BOATS = ['cobalt', 'ochre', 'viridian', 'vermilion', 'plum'] as const
   const LEADER = 'viridian'
 </script>
 
 <a href="#practice">
-  <b>{WORDS.seeHowTabsAgree}</b>
-  <p>{WORDS.whatPracticeShows}</p>
+  <b>{GENERAL.seeHowTabsAgree}</b>
+  <p>{GENERAL.whatPracticeShows}</p>
   <span class="boats" aria-hidden="true">
     {#each BOATS as hue (hue)}<Boat is={hue === LEADER ? 'leader' : 'follower'} {hue} size={hue === LEADER ? 60 : 48} />{/each}
   </span>

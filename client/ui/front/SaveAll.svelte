@@ -7,8 +7,8 @@
   import Sheet from '../components/Sheet.svelte'
   import { asTexts } from '../../text/saved-copy.ts'
   import type { ListSummary } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { EVERYTHING, IN_AND_OUT, notInCopy } from '../messages/import-export.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { EVERYTHING, IMPORT_EXPORT, notInCopy } from '../messages/import-export.ts'
 
   let { lists, copyOf, onclose }: SaveAllProps = $props()
 
@@ -27,7 +27,7 @@
     const copies = read.filter((copy) => copy !== null)
     missing = all.filter((_, k) => read[k] === null)
     // The Swedish locale gives ISO 8601 dates, so the files sort by name.
-    if (copies.length > 0) saveAsFile(`${WORDS.app} ${new Date().toLocaleDateString('sv-SE')}`, asTexts(copies))
+    if (copies.length > 0) saveAsFile(`${GENERAL.app} ${new Date().toLocaleDateString('sv-SE')}`, asTexts(copies))
     if (missing.length === 0) onclose()
   }
 </script>
@@ -37,7 +37,7 @@
   <p>{EVERYTHING.comesBackAs}</p>
   <p class="trouble" role="alert"><Said words={notInCopy(missing)} /></p>
   <div class="acts sheet-actions">
-    <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? WORDS.close : IN_AND_OUT.cancel}</button>
+    <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}</button>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->
     <button type="button" class="button solid" autofocus onclick={save}>{EVERYTHING.saveNow}</button>
   </div>

@@ -5,19 +5,19 @@
    */
   import Choice from '../components/Choice.svelte'
   import Icon from '../components/Icon.svelte'
-  import type { BringInProps } from '../components/lazy-parts.ts'
+  import type { ImportProps } from '../components/lazy-parts.ts'
   import Said from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import { searchKey } from '../list/search-key.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { addWords, IN_AND_OUT, linesWords, noRoomWords } from '../messages/import-export.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { addItemsLabel, IMPORT_EXPORT, lineCountText, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { linesOfAll } from '../../import/parse.ts'
-  import type { Found } from '../../import/types.ts'
+  import type { ImportedLine } from '../../import/types.ts'
   import SourcePicker from './SourcePicker.svelte'
   import { Sources } from './sources.svelte.ts'
 
-  let { what, items, onadd, onclose }: BringInProps = $props()
+  let { what, items, onadd, onclose }: ImportProps = $props()
 
   const NONE = 'none'
   const sources = new Sources()
@@ -44,14 +44,14 @@
   let taken = $derived(lines.filter(({ isTaken }) => isTaken))
   let excess = $derived(items.length + taken.length - ITEMS_MAX)
 
-  function emptySetFor(_: readonly Found[]): ReadonlySet<number> {
+  function emptySetFor(_: readonly ImportedLine[]): ReadonlySet<number> {
     return new Set()
   }
 
-  function exclusionReason(line: Found): string | null {
+  function exclusionReason(line: ImportedLine): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
-    if (line.heading) return IN_AND_OUT.heading
-    return existing.has(searchKey(line.text).trim()) ? WORDS.onTheListAlready : null
+    if (line.heading) return IMPORT_EXPORT.heading
+    return existing.has(searchKey(line.text).trim()) ? GENERAL.onTheListAlready : null
   }
 
   function toggle(at: number): void {
@@ -61,20 +61,20 @@
   }
 
   // svelte-ignore state_referenced_locally: the sheet opens with what was dropped or pasted.
-  if (what !== null) void sources.take(what)
+  if (what !== null) void sources.load(what)
 
   function add(): void {
     onadd(taken.map(({ text: words, done }) => ({ text: words, done })))
   }
 </script>
 
-<Sheet title={IN_AND_OUT.bringIn} {onclose}>
-  <SourcePicker {sources} about={linesWords(found.length)} />
+<Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
+  <SourcePicker {sources} about={lineCountText(found.length)} />
   {#if table !== null && table.columns.length > 1}
     <div class="column">
-      <span>{IN_AND_OUT.itemsAreIn}</span>
+      <span>{IMPORT_EXPORT.itemsAreIn}</span>
       <Choice
-        label={IN_AND_OUT.column}
+        label={IMPORT_EXPORT.column}
         options={table.columns.map((words, at) => ({ value: String(at), words }))}
         bind:value={() => column, (to) => (column = to)}
       />
@@ -82,30 +82,30 @@
   {/if}
   {#if table !== null && table.boxes.length > (table.likelyBoxes === null ? 0 : 1)}
     <div class="column">
-      <span>{IN_AND_OUT.ticksAreIn}</span>
+      <span>{IMPORT_EXPORT.ticksAreIn}</span>
       <Choice
-        label={IN_AND_OUT.ticksAreIn}
-        options={[{ value: NONE, words: IN_AND_OUT.noColumn }, ...table.boxes.map((words, at) => ({ value: String(at), words }))]}
+        label={IMPORT_EXPORT.ticksAreIn}
+        options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...table.boxes.map((words, at) => ({ value: String(at), words }))]}
         bind:value={() => boxes, (to) => (boxes = to)}
       />
     </div>
   {/if}
   {#if lines.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
-    <ul class="preview" aria-label={IN_AND_OUT.preview} tabindex="0">
+    <ul class="preview" aria-label={IMPORT_EXPORT.preview} tabindex="0">
       {#each lines as line, at (at)}
         <li class:done={line.done} class:out={!line.isTaken}>
           <i><Icon name="check" size={14} /></i>
           <span dir="auto" translate="no">{line.text}</span>
           {#if line.isTaken}
-            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(line.text)} onclick={() => toggle(at)}
+            <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(line.text)} onclick={() => toggle(at)}
               ><Icon name="close" /></button
             >
           {:else}
             <small>{line.why ?? ''}</small>
             {#if line.text.length <= TEXT_MAX}
-              <button type="button" class="button small text" aria-label={IN_AND_OUT.take(line.text)} onclick={() => toggle(at)}
-                >{IN_AND_OUT.takeItToo}</button
+              <button type="button" class="button small text" aria-label={IMPORT_EXPORT.take(line.text)} onclick={() => toggle(at)}
+                >{IMPORT_EXPORT.takeItToo}</button
               >
             {/if}
           {/if}
@@ -113,10 +113,12 @@
       {/each}
     </ul>
   {/if}
-  <p class="trouble" role="alert"><Said words={excess > 0 && taken.length > 0 ? noRoomWords(excess) : ''} /></p>
+  <p class="trouble" role="alert"><Said words={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
   <div class="acts sheet-actions">
-    <button type="button" class="button" onclick={onclose}>{IN_AND_OUT.cancel}</button>
-    <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}>{addWords(taken.length)}</button>
+    <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
+    <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}
+      >{addItemsLabel(taken.length)}</button
+    >
   </div>
 </Sheet>
 

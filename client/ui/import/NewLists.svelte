@@ -6,7 +6,7 @@
   import Sheet from '../components/Sheet.svelte'
   import type { ListCopy } from '../../view.ts'
   import { count } from '../messages/general.ts'
-  import { EVERYTHING, IN_AND_OUT, noRoomWords } from '../messages/import-export.ts'
+  import { EVERYTHING, IMPORT_EXPORT, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { listsIn } from '../../import/parse.ts'
   import SourcePicker from './SourcePicker.svelte'
@@ -32,31 +32,31 @@
   }
 
   function exclusionReason({ items }: ListCopy): string | null {
-    if (items.length > ITEMS_MAX) return noRoomWords(items.length - ITEMS_MAX)
+    if (items.length > ITEMS_MAX) return tooManyItemsText(items.length - ITEMS_MAX)
     const long = items.find(({ text }) => text.length > TEXT_MAX)
     return long === undefined ? null : tooLong(long.text)
   }
 
   // svelte-ignore state_referenced_locally: the sheet opens with what was dropped.
-  if (what !== null) void sources.take(what)
+  if (what !== null) void sources.load(what)
 </script>
 
-<Sheet title={IN_AND_OUT.bringIn} {onclose}>
+<Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
   <p>{EVERYTHING.comesBackAs}</p>
   <SourcePicker {sources} />
   {#if lists.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
-    <ul aria-label={IN_AND_OUT.preview} tabindex="0">
+    <ul aria-label={IMPORT_EXPORT.preview} tabindex="0">
       {#each lists as { list, why, isLeft }, at (at)}
         <li class:out={isLeft}>
           <b dir="auto" translate="no">{list.name}</b>
           <span class:trouble={why !== null}><Said words={why ?? count(list.items.length, 'item')} /></span>
           {#if isLeft}
-            <button type="button" class="button small text" aria-label={IN_AND_OUT.take(list.name)} onclick={() => toggle(list)}
-              >{IN_AND_OUT.takeItToo}</button
+            <button type="button" class="button small text" aria-label={IMPORT_EXPORT.take(list.name)} onclick={() => toggle(list)}
+              >{IMPORT_EXPORT.takeItToo}</button
             >
           {:else if why === null}
-            <button type="button" class="button small square" aria-label={IN_AND_OUT.leaveOut(list.name)} onclick={() => toggle(list)}
+            <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(list.name)} onclick={() => toggle(list)}
               ><Icon name="close" /></button
             >
           {/if}
@@ -65,7 +65,7 @@
     </ul>
   {/if}
   <div class="acts sheet-actions">
-    <button type="button" class="button" onclick={onclose}>{IN_AND_OUT.cancel}</button>
+    <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}
       ><Said words={EVERYTHING.create(taken.length)} /></button
     >

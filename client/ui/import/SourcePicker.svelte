@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The import dialogs' paste field and file picker. Shows the chosen files, and why any of them cannot be read. */
   import Icon from '../components/Icon.svelte'
-  import { IN_AND_OUT, unreadWords } from '../messages/import-export.ts'
+  import { IMPORT_EXPORT, importFailureText } from '../messages/import-export.ts'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'
 
@@ -21,7 +21,7 @@
   multiple
   onchange={(event) => {
     const picked = [...(event.currentTarget.files ?? [])]
-    if (picked.length > 0) void sources.take(picked)
+    if (picked.length > 0) void sources.load(picked)
     event.currentTarget.value = ''
   }}
 />
@@ -31,22 +31,22 @@
     rows={sources.text === '' ? 4 : 2}
     dir="auto"
     translate="no"
-    aria-label={IN_AND_OUT.pasteOrChoose}
-    placeholder={IN_AND_OUT.pasteOrChoose}
+    aria-label={IMPORT_EXPORT.pasteOrChoose}
+    placeholder={IMPORT_EXPORT.pasteOrChoose}
     autofocus
     value={sources.text}
     onpaste={pasteWithTicks}
-    oninput={(event) => void sources.take(event.currentTarget.value)}></textarea>
+    oninput={(event) => void sources.load(event.currentTarget.value)}></textarea>
 {/if}
 <p class="from">
   {#if isTyped}
-    <span class="fits">{IN_AND_OUT.whatFits}</span>
+    <span class="fits">{IMPORT_EXPORT.whatFits}</span>
   {:else}
     <Icon name="file" />
     <span><b dir="auto" translate="no">{sources.files.join(', ')}</b>{sources.good.length === 0 || about === '' ? '' : `, ${about}`}</span>
   {/if}
   <button type="button" class="button small text" onclick={() => picker?.click()}
-    >{isTyped ? IN_AND_OUT.chooseAFile : IN_AND_OUT.anotherFile}</button
+    >{isTyped ? IMPORT_EXPORT.chooseAFile : IMPORT_EXPORT.anotherFile}</button
   >
 </p>
 {#if sources.refused.length > 0}
@@ -54,7 +54,7 @@
     {#each sources.refused as { file, why }, at (at)}
       <p>
         {#if sources.files.length > 1}<b dir="auto" translate="no">{file}</b>:{/if}
-        {unreadWords(why)}
+        {importFailureText(why)}
       </p>
     {/each}
   </div>

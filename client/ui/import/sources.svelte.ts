@@ -1,8 +1,8 @@
 /** The input of an import dialog: pasted text or files, read and parsed. */
 import { contentOf, type FileContent } from '../../import/parse.ts'
-import { withoutTwins } from '../../import/file-names.ts'
-import { FILE_BYTES, textOf, type Unread } from '../../import/file-text.ts'
-import { textsIn } from '../../import/archives.ts'
+import { withoutDuplicates } from '../../import/file-names.ts'
+import { FILE_BYTES, decodeFile, type ImportFailure } from '../../import/file-text.ts'
+import { readArchive } from '../../import/archives.ts'
 
 export interface ImportSource {
   /** The name of the file, or empty for pasted text. */
@@ -14,7 +14,7 @@ export interface ImportSource {
 /** A source that cannot be imported. `nothing`: it contains no text that could become an item. */
 export interface Refused {
   readonly file: string
-  readonly why: Unread | 'nothing'
+  readonly why: ImportFailure | 'nothing'
 }
 
 export class Sources {
@@ -26,8 +26,8 @@ export class Sources {
   readonly good: readonly ImportSource[] = $derived(this.#read.filter((one) => 'content' in one))
   readonly refused: readonly Refused[] = $derived(this.#read.filter((one) => 'why' in one))
 
-  async take(what: readonly File[] | string): Promise<void> {
-    const files = typeof what === 'string' ? [] : withoutTwins(what)
+  async load(what: readonly File[] | string): Promise<void> {
+    const files = typeof what === 'string' ? [] : withoutDuplicates(what)
     const names = files.map(({ name }) => name)
     this.text = typeof what === 'string' ? what : ''
     this.files = names
@@ -45,9 +45,9 @@ async function readFile(from: File): Promise<readonly (ImportSource | Refused)[]
   const buffer = await from.arrayBuffer().catch(() => null)
   if (buffer === null) return [{ file, why: 'unreadable' }]
   const bytes = new Uint8Array(buffer)
-  const decoded = textOf(bytes, ...navigator.languages)
+  const decoded = decodeFile(bytes, ...navigator.languages)
   if (decoded.ok) return [read(file, decoded.text)]
-  const texts = decoded.why === 'workbook' ? await textsIn(file, bytes, navigator.languages) : decoded.why
+  const texts = decoded.why === 'workbook' ? await readArchive(file, bytes, navigator.languages) : decoded.why
   if (typeof texts === 'string') return [{ file, why: texts }]
   const good = texts.map((one) => read(one.file, one.text)).filter((one) => 'content' in one)
   return good.length > 0 ? good : [{ file, why: 'nothing' }]

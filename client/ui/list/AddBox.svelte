@@ -6,18 +6,18 @@
   import { untrack } from 'svelte'
   import type { Controls } from './controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
-  import { undoing } from './keys.ts'
+  import { undoShortcut } from './keys.ts'
   import { isSticking, ListEnd } from './list-end.svelte.ts'
-  import { listen } from '../rows/line-breaks.ts'
+  import { handleInput } from '../rows/line-breaks.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
   import { isSame, searchKey } from './search-key.ts'
   import { linesIn } from '../../text/clean.ts'
-  import { takePaste } from '../browser/paste.ts'
+  import { handlePaste } from '../browser/paste.ts'
   import { itemsOf } from '../../text/pasted.ts'
   import type { Item, NewItem } from '../../view.ts'
-  import { short, WORDS } from '../messages/general.ts'
+  import { short, GENERAL } from '../messages/general.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { theirs } from '../messages/user-text.ts'
+  import { isolate } from '../messages/user-text.ts'
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 
@@ -28,13 +28,13 @@
 
   const { drafts } = untrack(() => controls)
   let text = $derived(drafts.box)
-  let placeholder = $derived(empty ? WORDS.whatDoWeNeed : WORDS.addAnItem)
+  let placeholder = $derived(empty ? GENERAL.whatDoWeNeed : GENERAL.addAnItem)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
   /** An existing item with the same text, preferably one that is not done. */
   let duplicate = $derived.by(() => {
     const key = searchKey(text).trim()
     if (key === '') return null
-    const { latest } = controls.calm
+    const { latest } = controls.order
     return latest.find((item) => !item.done && isSame(item, key)) ?? latest.find((item) => isSame(item, key)) ?? null
   })
   let field = $state<HTMLTextAreaElement | null>(null)
@@ -49,7 +49,7 @@
   }
 
   const attachInput = (box: HTMLTextAreaElement) =>
-    listen(box, {
+    handleInput(box, {
       text: () => text,
       typed: (typed) => (drafts.box = typed),
       enter: () => add(text),
@@ -69,7 +69,7 @@
     controls.check(item.id, false)
     drafts.box = ''
     field?.focus()
-    controls.tell(ITEM.openAgain(theirs(short(item.text))), WORDS.show, () => {
+    controls.showToast(ITEM.openAgain(isolate(short(item.text))), GENERAL.show, () => {
       controls.toast = null
       controls.focus(item.id)
     })
@@ -78,7 +78,7 @@
   /** If the box is not sticky, the browser scrolls to it on focus, and rows laid out only then may push it out of view again. */
   function onfocus(): void {
     end.isHere ||= !isSticking(field!.form!)
-    controls.keep()
+    controls.finishEditing()
   }
 
   /** Moves focus to the row above the box, where arrow-key navigation continues. */
@@ -100,7 +100,7 @@
       event.preventDefault()
       controls.focus(controls.visible.at(-1)?.id ?? null)
     } else if (text === '') {
-      const command = undoing(event)
+      const command = undoShortcut(event)
       if (command === null) return
       event.preventDefault()
       controls.action(command === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
@@ -110,7 +110,7 @@
 
 <div class="end" aria-hidden="true" {@attach (place) => end.watch(place)}></div>
 <form class="add" class:typed={text.trim() !== ''} data-foot={end.isDocked ? 'docked' : ''} onsubmit={(event) => event.preventDefault()}>
-  <button type="button" class="plus" aria-label={WORDS.add} onpointerdown={keepFocus} onmousedown={keepFocus} onclick={press}
+  <button type="button" class="plus" aria-label={GENERAL.add} onpointerdown={keepFocus} onmousedown={keepFocus} onclick={press}
     ><Icon name="plus" /></button
   >
   <span class="field autosize">
@@ -118,7 +118,7 @@
     <textarea
       rows="1"
       dir="auto"
-      aria-label={WORDS.addAnItem}
+      aria-label={GENERAL.addAnItem}
       {placeholder}
       enterkeyhint="enter"
       autocapitalize="sentences"
@@ -127,13 +127,13 @@
       bind:this={field}
       {onfocus}
       {onkeydown}
-      onpaste={(event) => takePaste(event, (items) => add(items, text))}
+      onpaste={(event) => handlePaste(event, (items) => add(items, text))}
       data-add
       {@attach attachInput}
       {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there">
-    <span role="status">{duplicate === null ? '' : duplicate.done ? WORDS.doneAlready : WORDS.onTheListAlready}</span>
+    <span role="status">{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span>
     {#if duplicate?.done === true}
       {@const item = duplicate}
       <button
@@ -142,7 +142,7 @@
         aria-label={ITEM.untick(item.text)}
         onpointerdown={keepFocus}
         onmousedown={keepFocus}
-        onclick={() => reopen(item)}>{WORDS.untick}</button
+        onclick={() => reopen(item)}>{GENERAL.untick}</button
       >
     {/if}
   </span>

@@ -4,7 +4,7 @@
   import { SEEN_MS } from './missed-changes.svelte.ts'
   import type { ActivityEntry, ItemId } from '../../view.ts'
   import Said from '../components/UserText.svelte'
-  import { didThis } from '../messages/missed-changes.ts'
+  import { changeText } from '../messages/missed-changes.ts'
 
   let { item, news, controls, quiet }: { item: ItemId; news: ActivityEntry; controls: Controls; quiet: boolean } = $props()
 
@@ -12,7 +12,7 @@
     let timer: ReturnType<typeof setTimeout> | undefined
     const observer = new IntersectionObserver(([seen]) => {
       clearTimeout(timer)
-      if (seen?.isIntersecting === true) timer = setTimeout(() => controls.apart.meanwhile.seen(item), SEEN_MS)
+      if (seen?.isIntersecting === true) timer = setTimeout(() => controls.offline.missedChanges.seen(item), SEEN_MS)
     })
     observer.observe(edge)
     return () => {
@@ -23,7 +23,7 @@
 </script>
 
 <i class="edge" {@attach markSeenWhenVisible}></i>
-<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><Said words={didThis(news)} /></span></span>
+<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><Said words={changeText(news)} /></span></span>
 
 <style>
   .edge {

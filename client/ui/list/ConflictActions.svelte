@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and "Fine" to dismiss it. */
   import Said from '../components/UserText.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     words: string
@@ -17,7 +17,7 @@
   <span><Said {words} /></span>
   <span class="acts">
     {#if use !== null}<button type="button" class="button line small" onclick={onuse}>{use}</button>{/if}
-    <button type="button" class="button small" onclick={onkeep}>{WORDS.fine}</button>
+    <button type="button" class="button small" onclick={onkeep}>{GENERAL.fine}</button>
   </span>
 </div>
 

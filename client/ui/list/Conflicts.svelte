@@ -3,13 +3,13 @@
   import Decide from './ConflictActions.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../../view.ts'
-  import { conflictWords } from '../messages/recovery.ts'
+  import { conflictTexts } from '../messages/recovery.ts'
 
   let { conflicts, controls }: { conflicts: readonly ShownConflict[]; controls: Controls } = $props()
 </script>
 
 {#each conflicts as conflict (conflict.id)}
-  {@const [words, use] = conflictWords(conflict, controls.apart.device)}
+  {@const [words, use] = conflictTexts(conflict, controls.offline.device)}
   <Decide
     {words}
     {use}

@@ -5,8 +5,8 @@
   import Said from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { DeletedItem, ItemId } from '../../view.ts'
-  import { bringBack, DELETED, deletedByWords, historyLabel } from '../messages/deleted.ts'
-  import { isFound, searchKey } from './search-key.ts'
+  import { restoreLabel, DELETED, deletedByText, historyLabel } from '../messages/deleted.ts'
+  import { matchesSearch, searchKey } from './search-key.ts'
 
   interface Props {
     items: readonly DeletedItem[]
@@ -20,7 +20,7 @@
   const SEARCH_THRESHOLD = 12
   let query = $state('')
   let keys = $derived(searchKey(query).split(' '))
-  let found = $derived(items.filter((item) => isFound(item, keys)))
+  let found = $derived(items.filter((item) => matchesSearch(item, keys)))
 </script>
 
 <Sheet title={DELETED.title} {onclose}>
@@ -37,12 +37,12 @@
         >
         <span class="text">
           <span dir="auto" translate="no">{text}</span>
-          <small><Said words={deletedByWords({ by, at }, Date.now())} /></small>
+          <small><Said words={deletedByText({ by, at }, Date.now())} /></small>
         </span>
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>
           <Icon name="clock" />
         </button>
-        <button type="button" class="button small line" aria-label={bringBack(text)} onclick={() => onback(id)}>{DELETED.back}</button>
+        <button type="button" class="button small line" aria-label={restoreLabel(text)} onclick={() => onback(id)}>{DELETED.back}</button>
       </li>
     {/each}
   </ul>

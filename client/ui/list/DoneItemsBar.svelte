@@ -5,11 +5,11 @@
 
   let { controls }: { controls: Controls } = $props()
 
-  let done = $derived(controls.finished)
+  let done = $derived(controls.doneCount)
   let actions = $derived([
-    controls.folded > 0
-      ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.folded), act: () => controls.unfold() }
-      : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.fold() },
+    controls.hiddenCount > 0
+      ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.hiddenCount), act: () => controls.showDone() }
+      : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.hideDone() },
     { label: ALL_DONE.untick, name: ALL_DONE.untickSo(done), act: () => controls.action({ do: 'untick-done' }) },
     { label: ALL_DONE.delete, name: ALL_DONE.deleteSo(done), act: () => controls.action({ do: 'delete-done' }) },
   ])

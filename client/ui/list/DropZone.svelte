@@ -1,15 +1,15 @@
 <script lang="ts">
   /** Accepts files and text that are dropped on the page or pasted outside any field. Shows a hint while dragging. */
-  import { IN_AND_OUT } from '../messages/import-export.ts'
-  import { fromOutside } from './drop-and-paste.ts'
+  import { IMPORT_EXPORT } from '../messages/import-export.ts'
+  import { watchDropAndPaste } from './drop-and-paste.ts'
 
   let { ontake }: { ontake: (what: readonly File[] | string) => void } = $props()
 
   let isOver = $state(false)
-  $effect(() => fromOutside(ontake, (is) => (isOver = is)))
+  $effect(() => watchDropAndPaste(ontake, (is) => (isOver = is)))
 </script>
 
-{#if isOver}<p>{IN_AND_OUT.dropHere}</p>{/if}
+{#if isOver}<p>{IMPORT_EXPORT.dropHere}</p>{/if}
 
 <style>
   p {

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Getting-started hints for an empty list. */
   import Icon from '../components/Icon.svelte'
-  import { capOf } from '../messages/keys.ts'
-  import { WORDS } from '../messages/general.ts'
+  import { keyLabel } from '../messages/keys.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   let { alone }: { alone: boolean } = $props()
 </script>
@@ -10,18 +10,18 @@
 <div class="hints">
   <p class="sea">
     {#if alone}
-      {WORDS.emptyAlone[0]}<br />{WORDS.emptyAlone[1]}
+      {GENERAL.emptyAlone[0]}<br />{GENERAL.emptyAlone[1]}
     {:else}
-      {WORDS.emptyTogether}
+      {GENERAL.emptyTogether}
     {/if}
   </p>
   <dl>
-    <dt class="wide"><kbd>{capOf('Enter', false)}</kbd></dt>
-    <dd class="wide">{WORDS.hintEnter}</dd>
+    <dt class="wide"><kbd>{keyLabel('Enter', false)}</kbd></dt>
+    <dd class="wide">{GENERAL.hintEnter}</dd>
     <dt><Icon name="copy" size={16} /></dt>
-    <dd>{WORDS.hintPaste}</dd>
+    <dd>{GENERAL.hintPaste}</dd>
     <dt><Icon name="share" size={16} /></dt>
-    <dd><b>{WORDS.hintShare[0]}</b>{WORDS.hintShare[1]}</dd>
+    <dd><b>{GENERAL.hintShare[0]}</b>{GENERAL.hintShare[1]}</dd>
   </dl>
 </div>
 

@@ -3,12 +3,12 @@
   import type { Snippet } from 'svelte'
   import Boat from '../cluster/Boat.svelte'
   import Logo from '../components/Logo.svelte'
-  import type { Sailing } from './join-indicator.ts'
-  import { WORDS } from '../messages/general.ts'
+  import type { JoinIndicator } from './join-indicator.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     line: 'solid' | 'dashed' | 'still'
-    sailing?: Sailing | null
+    sailing?: JoinIndicator | null
     /** The search field, next to the home link. On a phone it fills the header. */
     search?: Snippet
     children: Snippet
@@ -19,7 +19,7 @@
 </script>
 
 <header class="masthead {line}">
-  <a class="home" href="./" aria-label={WORDS.allLists}><Logo /><span class="back wide">{WORDS.allLists}</span></a>
+  <a class="home" href="./" aria-label={GENERAL.allLists}><Logo /><span class="back wide">{GENERAL.allLists}</span></a>
   {@render search?.()}
   <span class="grow"></span>
   {@render children()}
@@ -29,7 +29,7 @@
         class="wake"
         style:width={progressWidth}
         role="progressbar"
-        aria-label={WORDS.copying}
+        aria-label={GENERAL.copying}
         aria-valuenow={Math.round(sailing.wake * 100)}
         aria-valuemin="0"
         aria-valuemax="100"

@@ -4,8 +4,8 @@
   import Said from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { HistoryProps } from '../components/lazy-parts.ts'
-  import { bringBack, DELETED, historyLabel } from '../messages/deleted.ts'
-  import { deedWords, HISTORY } from '../messages/history.ts'
+  import { restoreLabel, DELETED, historyLabel } from '../messages/deleted.ts'
+  import { historyEventText, HISTORY } from '../messages/history.ts'
 
   let { history, says, me, onuse, onclose }: HistoryProps = $props()
 
@@ -21,11 +21,11 @@
         >
         <span class="text">
           {#if deed.text !== null}<span dir="auto" translate="no">{deed.text}</span>{/if}
-          <small><Said words={deedWords(deed, me, Date.now())} /></small>
+          <small><Said words={historyEventText(deed, me, Date.now())} /></small>
         </span>
         {#if deed.text !== null && deed.text !== says}
           {@const earlier = deed.text}
-          <button type="button" class="button small line" aria-label={bringBack(earlier)} onclick={() => onuse(earlier)}
+          <button type="button" class="button small line" aria-label={restoreLabel(earlier)} onclick={() => onuse(earlier)}
             >{DELETED.back}</button
           >
         {/if}

@@ -3,15 +3,15 @@
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { settings } from '../settings.svelte.ts'
   import Sheet from '../components/Sheet.svelte'
-  import { WORDS } from '../messages/general.ts'
-  import { capOf, keyWords } from '../messages/keys.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { keyLabel, shortcutGroups } from '../messages/keys.ts'
 
   let { onclose }: { onclose: () => void } = $props()
 </script>
 
-<Sheet title={WORDS.keyboard} wide {onclose}>
+<Sheet title={GENERAL.keyboard} wide {onclose}>
   <div class="columns">
-    {#each keyWords() as group (group.title)}
+    {#each shortcutGroups() as group (group.title)}
       <section>
         <h3 class="sea">{group.title}</h3>
         <dl>
@@ -19,7 +19,7 @@
             <div>
               <dt>{what}</dt>
               <dd dir="ltr">
-                {#each keys as key (key)}<kbd>{capOf(key, isMac)}</kbd>{/each}
+                {#each keys as key (key)}<kbd>{keyLabel(key, isMac)}</kbd>{/each}
               </dd>
             </div>
           {/each}
@@ -27,7 +27,7 @@
       </section>
     {/each}
   </div>
-  <label class="single"><input type="checkbox" bind:checked={settings.singleKeys} />{WORDS.singleKeys}</label>
+  <label class="single"><input type="checkbox" bind:checked={settings.singleKeys} />{GENERAL.singleKeys}</label>
 </Sheet>
 
 <style>

@@ -4,8 +4,8 @@
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { itemMenu, listMenu, moreMenu, settingsMenu } from '../components/menus.ts'
   import type { Item, View } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { theirs } from '../messages/user-text.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { isolate } from '../messages/user-text.ts'
 
   interface Props {
     of: 'list' | 'more' | 'settings' | Item
@@ -20,7 +20,7 @@
   }
   let { of, opener, view, controls, onsearch, onrename, onnext, onclose }: Props = $props()
 
-  const LABELS = $derived({ list: WORDS.listMenu, more: WORDS.more, settings: WORDS.settings })
+  const LABELS = $derived({ list: GENERAL.listMenu, more: GENERAL.more, settings: GENERAL.settings })
   let entries = $derived.by((): readonly MenuEntry[] => {
     if (of === 'settings') return settingsMenu(view.me, controls)
     if (of === 'more') return moreMenu(view, controls, onrename)
@@ -33,7 +33,7 @@
 </script>
 
 <Menu
-  label={typeof of === 'string' ? LABELS[of] : theirs(of.text)}
+  label={typeof of === 'string' ? LABELS[of] : isolate(of.text)}
   isNamed={typeof of !== 'string'}
   {entries}
   {opener}

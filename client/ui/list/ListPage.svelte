@@ -19,35 +19,35 @@
   import Fleet from '../cluster/Fleet.svelte'
   import HandBar from '../rows/MobileToolbar.svelte'
   import Icon from '../components/Icon.svelte'
-  import { anywhere, type PageAct } from './keys.ts'
+  import { pageShortcut, type PageShortcut } from './keys.ts'
   import Later from '../components/Lazy.svelte'
-  import { held } from '../components/delayed.svelte.ts'
+  import { sustained } from '../components/delayed.svelte.ts'
   import type { ListProps } from '../components/lazy-parts.ts'
-  import { beforeLeaving } from '../browser/leaving.ts'
+  import { beforePageHide } from '../browser/leaving.ts'
   import Masthead from './Header.svelte'
-  import { sailingIn } from './join-indicator.ts'
+  import { joinIndicatorOf } from './join-indicator.ts'
   import ListMenu from './ListMenu.svelte'
-  import { foremost, noticesIn, tellStyles } from './notices.ts'
+  import { topNotice, noticesIn, setNoticeAttribute } from './notices.ts'
   import { reminderOf } from './phone-links.ts'
-  import { answer, edit } from './notice-actions.ts'
+  import { handleNoticeAction, sendEdit } from './notice-actions.ts'
   import NothingFound from './NothingFound.svelte'
   import NoticeSlip from './NoticeBanner.svelte'
   import { copyText } from '../browser/clipboard-and-files.ts'
   import Rows from '../rows/Rows.svelte'
   import { rowOf } from '../rows/steady-order.svelte.ts'
-  import { fitKeyboard } from '../browser/screen-keyboard.ts'
+  import { trackKeyboardHeight } from '../browser/screen-keyboard.ts'
   import SearchField from './SearchField.svelte'
-  import { Seek } from './search-toggle.ts'
+  import { SearchToggle } from './search-toggle.ts'
   import { settings } from '../settings.svelte.ts'
   import Title from './Title.svelte'
   import Toast from '../components/Toast.svelte'
-  import { obeyToast, toastLabel } from './toast-actions.ts'
+  import { handleToastAction, toastLabel } from './toast-actions.ts'
   import type { Item, Screen, Action } from '../../view.ts'
   import Waiting from '../cluster/Waiting.svelte'
-  import { whoIsInSight } from '../messages/cluster.ts'
-  import { copying, othersCopy, WORDS } from '../messages/general.ts'
-  import { outOfStep, ownCopy } from '../messages/recovery.ts'
-  import { toastWords } from '../messages/items.ts'
+  import { joinStatusText } from '../messages/cluster.ts'
+  import { copyingText, othersCopyText, GENERAL } from '../messages/general.ts'
+  import { newerChangesText, ownCopyText } from '../messages/recovery.ts'
+  import { toastText } from '../messages/items.ts'
 
   let { screen: newest, onaction: send, parts }: ListProps = $props()
 
@@ -63,25 +63,25 @@
   })
 
   // Typed text must be submitted before the node sends its farewell.
-  $effect(() => beforeLeaving(() => controls.leave()))
+  $effect(() => beforePageHide(() => controls.leave()))
   $effect(() => beforeListCloses(() => controls.submitBeforeClose()))
-  const controls = new Controls(link, (action) => edit(action, notice, onaction))
+  const controls = new Controls(link, (action) => sendEdit(action, notice, onaction))
   onDestroy(() => controls.end())
-  const searchToggle = new Seek(controls)
+  const searchToggle = new SearchToggle(controls)
   const endSearch = () => void searchToggle.close()
 
   let view = $derived(screen.view)
   let list = $derived(view.list)
   let name = $derived('name' in list ? list.name : '')
   let locked = $derived(!view.can.edit)
-  const isNotTyping = held(() => controls.editing === null && controls.drafts.box === '', 3_000)
+  const isNotTyping = sustained(() => controls.editing === null && controls.drafts.box === '', 3_000)
   // Do not prompt for a user name while the user is typing.
-  let notice = $derived(foremost(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isNotTyping.on)))
+  let notice = $derived(topNotice(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isNotTyping.on)))
   let toast = $derived(view.toasts.at(-1) ?? null)
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
-  const hasPendingEdits = held(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
+  const hasPendingEdits = sustained(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
-  const choosing = held(() => view.fleet.mood === 'choosing', 600)
+  const choosing = sustained(() => view.fleet.mood === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
   let isToRename = untrack(() => screen.toRename === true)
@@ -97,15 +97,15 @@
   })
   $effect(() => {
     const [next, panel] = [view, screen.panel]
-    untrack(() => controls.speech.hear(next, panel))
+    untrack(() => controls.announcer.update(next, panel))
   })
   $effect(() => {
     // A new toast from the view replaces a local toast.
     if (toast === null) return
-    const words = toastWords(toast)
+    const words = toastText(toast)
     untrack(() => {
       controls.toast = null
-      controls.speech.say(words)
+      controls.announcer.announce(words)
     })
   })
   $effect(() => {
@@ -116,29 +116,29 @@
   })
   $effect(() => {
     const words = copy
-    if (words !== null) untrack(() => controls.speech.say(words))
+    if (words !== null) untrack(() => controls.announcer.announce(words))
   })
-  $effect(() => tellStyles(notice !== null))
-  $effect(() => () => tellStyles(false))
+  $effect(() => setNoticeAttribute(notice !== null))
+  $effect(() => () => setNoticeAttribute(false))
   $effect(() => showFavicon(hasPendingEdits.on))
   $effect(() => () => showFavicon(false))
-  $effect(fitKeyboard)
+  $effect(trackKeyboardHeight)
 
   // A shorter absence is just the other tab reloading.
-  const isAlone = held(() => controls.apart.away !== null, 1_500)
+  const isAlone = sustained(() => controls.offline.away !== null, 1_500)
   // Delayed, because connecting to a peer takes seconds.
-  const isByItself = held(() => controls.apart.missed.length > 0, 4_000)
+  const isByItself = sustained(() => controls.offline.missed.length > 0, 4_000)
   let conflicts = $derived(view.goingOn?.conflicts ?? [])
   let gone = $derived(conflicts.filter(({ is }) => is === 'gone'))
   let copy = $derived.by(() => {
-    if (list.at === 'reading') return othersCopy(list)
-    const { away, missed, meanwhile } = controls.apart
+    if (list.at === 'reading') return othersCopyText(list)
+    const { away, missed, missedChanges: meanwhile } = controls.offline
     if (away !== null && !isAlone.on) return null
-    if (isByItself.on && meanwhile.news.length === 0) return outOfStep(missed)
-    return ownCopy(view.goingOn?.copy ?? null, away, Date.now())
+    if (isByItself.on && meanwhile.news.length === 0) return newerChangesText(missed)
+    return ownCopyText(view.goingOn?.copy ?? null, away, Date.now())
   })
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
-    if (list.at === 'waiting' || list.at === 'reading' || controls.apart.away !== null) return 'still'
+    if (list.at === 'waiting' || list.at === 'reading' || controls.offline.away !== null) return 'still'
     if (list.at !== 'here') return 'solid'
     return view.fleet.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
   })
@@ -148,7 +148,7 @@
   )
 
   async function remind(): Promise<void> {
-    controls.tell((await copyText(await reminderOf(screen.link))) ? WORDS.reminderCopied : WORDS.notCopied)
+    controls.showToast((await copyText(await reminderOf(screen.link))) ? GENERAL.reminderCopied : GENERAL.notCopied)
   }
 
   /** The action for Escape when no field, menu or sheet handles the key. */
@@ -158,7 +158,7 @@
   }
 
   let isPanelByKey = $state(false)
-  const ACTIONS: { readonly [act in PageAct]: () => void } = {
+  const ACTIONS: { readonly [act in PageShortcut]: () => void } = {
     add: () => document.querySelector<HTMLElement>('[data-add]')?.focus(),
     search: () => searchToggle.open(),
     undo: () => controls.action({ do: 'undo', of: null }),
@@ -174,7 +174,7 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented || menu !== null) return
     const field = (event.target as Element).closest('input:not([type=checkbox]), textarea, select, [contenteditable]')
-    const shortcut = anywhere(event, { inField: field !== null, single: settings.singleKeys })
+    const shortcut = pageShortcut(event, { inField: field !== null, single: settings.singleKeys })
     const isAvailable = list.at === 'here' || shortcut === 'share' || shortcut === 'cluster' || shortcut === 'keys'
     const act = event.key === 'Escape' && field === null ? escapeAction() : shortcut !== null && isAvailable ? ACTIONS[shortcut] : null
     // The dialog check searches the whole page, so it comes last and most keys skip it.
@@ -185,22 +185,23 @@
 </script>
 
 <svelte:head
-  ><title>{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel ? `${WORDS.cluster} · ` : ''}{WORDS.app}</title></svelte:head
+  ><title>{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel ? `${GENERAL.cluster} · ` : ''}{GENERAL.app}</title
+  ></svelte:head
 >
 <svelte:window {onkeydown} />
 <svelte:document
-  onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.apart.meanwhile.receive(view))}
+  onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view))}
 />
 
-<div class="flotilla" style:--ring={controls.apart.away === null ? null : 'var(--edge)'} data-mood={view.fleet.mood} data-at={list.at}>
-  <Masthead {line} sailing={sailingIn(view)}>
+<div class="flotilla" style:--ring={controls.offline.away === null ? null : 'var(--edge)'} data-mood={view.fleet.mood} data-at={list.at}>
+  <Masthead {line} sailing={joinIndicatorOf(view)}>
     {#snippet search()}
       {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
     {/snippet}
     {#if list.at !== 'looking'}
       <Fleet
         {fleet}
-        words={whoIsInSight(view)}
+        words={joinStatusText(view)}
         open={screen.panel}
         onclick={() => {
           isPanelByKey = false
@@ -210,16 +211,16 @@
     {/if}
     <!-- Space for these buttons is reserved while the list is not loaded yet. -->
     <div class="tools" class:away={list.at === 'looking' || list.at === 'waiting' || list.at === 'copying'}>
-      <button type="button" class="button square wide" aria-label={WORDS.search} onclick={ACTIONS.search}><Icon name="search" /></button>
+      <button type="button" class="button square wide" aria-label={GENERAL.search} onclick={ACTIONS.search}><Icon name="search" /></button>
       <button
         type="button"
         class="button square"
-        aria-label={WORDS.listMenu}
+        aria-label={GENERAL.listMenu}
         aria-haspopup="menu"
         onclick={(event) => (menu = { of: 'list', opener: event.currentTarget })}><Icon name="more" /></button
       >
-      <button type="button" class="button solid" aria-label={WORDS.share} onclick={ACTIONS.share}>
-        <Icon name="share" /><span class="wide">{WORDS.share}</span>
+      <button type="button" class="button solid" aria-label={GENERAL.share} onclick={ACTIONS.share}>
+        <Icon name="share" /><span class="wide">{GENERAL.share}</span>
       </button>
     </div>
   </Masthead>
@@ -229,7 +230,11 @@
       {#if notice !== null}
         {@const shown = notice}
         {#key notice.is}
-          <NoticeSlip {notice} aboveDock={list.at === 'here' && view.can.edit} onact={(act) => answer(shown, act, controls, onaction)} />
+          <NoticeSlip
+            {notice}
+            aboveDock={list.at === 'here' && view.can.edit}
+            onact={(act) => handleNoticeAction(shown, act, controls, onaction)}
+          />
         {/key}
       {/if}
       {#if list.at === 'looking' || list.at === 'waiting'}
@@ -238,9 +243,9 @@
         <Title
           {name}
           items={list.items}
-          instead={list.at === 'copying' ? copying(list) : null}
+          instead={list.at === 'copying' ? copyingText(list) : null}
           {copy}
-          offersServer={view.onServer?.is === 'off' && (controls.apart.away !== null || isByItself.on)}
+          offersServer={view.onServer?.is === 'off' && (controls.offline.away !== null || isByItself.on)}
           conflicts={conflicts.filter(({ is }) => is === 'name')}
           {locked}
           {controls}
@@ -254,7 +259,7 @@
           <AddBox {controls} empty={list.items.length === 0} />
           {#if list.items.length === 0}
             <Empty alone={view.fleet.tabs.length <= 1} />
-          {:else if controls.finished > 0 && (controls.search ?? '').trim() === ''}
+          {:else if controls.doneCount > 0 && (controls.search ?? '').trim() === ''}
             <Below {controls} />
           {/if}
         {/if}
@@ -281,9 +286,9 @@
     {@const { id } = toast}
     {#key id}
       <Toast
-        words={toastWords(toast)}
+        words={toastText(toast)}
         label={toastLabel(toast)}
-        onact={() => obeyToast(toast, controls, onaction)}
+        onact={() => handleToastAction(toast, controls, onaction)}
         onend={() => onaction({ do: 'dismiss-toast', toast: id })}
       />
     {/key}
@@ -306,10 +311,10 @@
     <Later load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
   {/if}
 
-  {#if list.at === 'here' && view.can.edit}<DropZone ontake={(what) => controls.bringIn(what)} />{/if}
+  {#if list.at === 'here' && view.can.edit}<DropZone ontake={(what) => controls.openImport(what)} />{/if}
 
-  <div class="hide" role="status" translate="no">{controls.speech.polite}</div>
-  <div class="hide" role="alert">{controls.speech.assertive}</div>
+  <div class="hide" role="status" translate="no">{controls.announcer.polite}</div>
+  <div class="hide" role="alert">{controls.announcer.assertive}</div>
 </div>
 
 <style>

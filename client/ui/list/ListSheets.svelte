@@ -10,10 +10,10 @@
   import SaveSheet from './SaveSheet.svelte'
   import ShareSheet from './ShareSheet.svelte'
   import type { NewItem } from '../../view.ts'
-  import { ownName } from '../../i18n/default-names.ts'
-  import { forgetTitle, forgetWords } from '../messages/front.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { GO_ON, goOnQuestion } from '../messages/recovery.ts'
+  import { customName } from '../../i18n/default-names.ts'
+  import { forgetTitle, forgetWarning } from '../messages/front.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { RECOVERY, forceClusterQuestion } from '../messages/recovery.ts'
 
   let { controls, view, name, link, parts, onaction }: SheetsProps = $props()
 
@@ -32,7 +32,7 @@
     // There is a leader again, so forcing a new cluster is no longer offered.
     if (controls.sheet === 'go-on' && !view.goingOn?.offer) controls.sheet = null
     // The item's history is no longer available.
-    if (controls.sheet === 'history' && view.history(controls.past?.of ?? '') === null) controls.sheet = null
+    if (controls.sheet === 'history' && view.history(controls.openHistory?.of ?? '') === null) controls.sheet = null
   })
 </script>
 
@@ -53,9 +53,9 @@
 {:else if controls.sheet === 'forget'}
   <AskSheet
     title={forgetTitle(name)}
-    text={forgetWords(view.elsewhere, items.filter(({ standing }) => standing.is === 'pending').length)}
-    yes={WORDS.forget}
-    no={WORDS.keep}
+    text={forgetWarning(view.elsewhere, items.filter(({ standing }) => standing.is === 'pending').length)}
+    yes={GENERAL.forget}
+    no={GENERAL.keep}
     onyes={() => {
       controls.sheet = null
       controls.drafts.forget()
@@ -64,9 +64,9 @@
     {onclose}
   />
 {:else if controls.sheet === 'deleted'}
-  <DeletedSheet items={view.deleted()} onback={(id) => controls.bringBack(id)} onhistory={(id) => controls.showHistory(id)} {onclose} />
-{:else if controls.sheet === 'history' && controls.past !== null}
-  {@const { of, from } = controls.past}
+  <DeletedSheet items={view.deleted()} onback={(id) => controls.restore(id)} onhistory={(id) => controls.showHistory(id)} {onclose} />
+{:else if controls.sheet === 'history' && controls.openHistory !== null}
+  {@const { of, from } = controls.openHistory}
   {@const history = view.history(of)}
   {#if history !== null}
     <Later
@@ -77,7 +77,7 @@
         me: view.me,
         onuse: (text) => {
           controls.sheet = null
-          controls.bringBack(of, text)
+          controls.restore(of, text)
           controls.focus(of)
         },
         onclose: () => (controls.sheet = from),
@@ -87,16 +87,16 @@
 {:else if controls.sheet === 'save'}
   <SaveSheet read={() => ({ name, items })} {onclose} />
 {:else if controls.sheet === 'bring-in'}
-  <Later load={parts.bringIn} props={{ what: controls.brought, items, onadd: add, onclose }} />
+  <Later load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
 {:else if controls.sheet === 'language'}
   <Later load={parts.language} props={{ onclose }} />
 {:else if controls.sheet === 'go-on' && view.goingOn?.offer}
-  {@const [title, text] = goOnQuestion(view.goingOn.offer)}
+  {@const [title, text] = forceClusterQuestion(view.goingOn.offer)}
   <AskSheet
     {title}
     {text}
-    yes={GO_ON.yes}
-    no={GO_ON.no}
+    yes={RECOVERY.yes}
+    no={RECOVERY.no}
     isSafe
     onyes={() => {
       controls.sheet = null
@@ -106,14 +106,14 @@
   />
 {:else if controls.sheet === 'name'}
   <FieldSheet
-    title={WORDS.ourNameForYou}
-    label={WORDS.yourName}
+    title={GENERAL.ourNameForYou}
+    label={GENERAL.yourName}
     value={view.me.name}
-    act={WORDS.callMe}
+    act={GENERAL.callMe}
     max={40}
     onkeep={(entered) => {
       controls.sheet = null
-      onaction({ do: 'call-me', name: ownName(entered, view.me.flag) })
+      onaction({ do: 'call-me', name: customName(entered, view.me.flag) })
     }}
     {onclose}
   />

@@ -4,17 +4,17 @@
   import { deviceIcon } from './notices.ts'
   import Said from '../components/UserText.svelte'
   import type { Tab } from '../../view.ts'
-  import { goOnLabel, missingWords } from '../messages/recovery.ts'
+  import { forceClusterLabel, missingTexts } from '../messages/recovery.ts'
 
   let { missing, kept, onask }: { missing: readonly Tab[]; kept: number; onask: () => void } = $props()
 
-  let words = $derived(missingWords(missing, kept, Date.now()))
+  let words = $derived(missingTexts(missing, kept, Date.now()))
 </script>
 
 <div class="missing">
   <Icon name={deviceIcon(missing.map(({ device }) => device))} size={22} />
   <p><Said words={words[0]} /><small><Said words={words[1]} /></small></p>
-  <button type="button" class="button line small" onclick={onask}>{goOnLabel(missing)}</button>
+  <button type="button" class="button line small" onclick={onask}>{forceClusterLabel(missing)}</button>
 </div>
 
 <style>

@@ -3,7 +3,7 @@
   import type { Controls } from './controls.svelte.ts'
   import Said from '../components/UserText.svelte'
   import { ITEM } from '../messages/items.ts'
-  import { theirs } from '../messages/user-text.ts'
+  import { isolate } from '../messages/user-text.ts'
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 
@@ -17,8 +17,8 @@
 
 {#if query !== '' && controls.visible.length === 0}
   <p>
-    <span><Said words={ITEM.nothingWith(theirs(query))} /></span>
-    <button type="button" class="button small text" onclick={add}><span><Said words={ITEM.addThis(theirs(query))} /></span></button>
+    <span><Said words={ITEM.nothingWith(isolate(query))} /></span>
+    <button type="button" class="button small text" onclick={add}><span><Said words={ITEM.addThis(isolate(query))} /></span></button>
   </p>
 {/if}
 

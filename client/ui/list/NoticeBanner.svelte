@@ -6,20 +6,20 @@
   import Boat from '../cluster/Boat.svelte'
   import Flag from '../cluster/Flag.svelte'
   import Icon from '../components/Icon.svelte'
-  import { labelOf, lookOf, type NoticeAct, type ShownNotice } from './notices.ts'
+  import { labelOf, appearanceOf, type NoticeAction, type ShownNotice } from './notices.ts'
   import Said from '../components/UserText.svelte'
-  import { noticeWords } from '../messages/notices.ts'
+  import { noticeTexts } from '../messages/notices.ts'
 
   interface Props {
     notice: ShownNotice
     /** On a phone, the add box is docked below the notice. */
     aboveDock: boolean
-    onact: (act: NoticeAct) => void
+    onact: (act: NoticeAction) => void
   }
   let { notice, aboveDock, onact }: Props = $props()
 
-  let appearance = $derived(lookOf(notice))
-  let words = $derived(noticeWords(notice, Date.now()))
+  let appearance = $derived(appearanceOf(notice))
+  let words = $derived(noticeTexts(notice, Date.now()))
 
   let slot: HTMLElement
   let banner: HTMLElement
@@ -47,7 +47,12 @@
 </script>
 
 <div class="berth" class:lowest={!aboveDock} bind:this={slot} style:min-height={aside === null ? null : `${aside}px`}>
-  <div class="notice {appearance.tone}" class:aside={aside !== null} bind:this={banner} role={appearance.tone === 'trouble' ? 'alert' : 'status'}>
+  <div
+    class="notice {appearance.tone}"
+    class:aside={aside !== null}
+    bind:this={banner}
+    role={appearance.tone === 'trouble' ? 'alert' : 'status'}
+  >
     <span class="sign">
       {#if appearance.icon === 'boat'}
         <Boat is="follower" hue="pending" size={22} />

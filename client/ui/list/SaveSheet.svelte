@@ -6,8 +6,8 @@
   import { asJson, asMarkdown } from '../../text/export-formats.ts'
   import { asText } from '../../text/saved-copy.ts'
   import type { SaveProps } from '../components/lazy-parts.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { COPIES, IN_AND_OUT } from '../messages/import-export.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { COPIES, IMPORT_EXPORT } from '../messages/import-export.ts'
 
   let { read, onclose }: SaveProps = $props()
 
@@ -30,7 +30,7 @@
   }
 </script>
 
-<Sheet title={WORDS.saveACopy} {onclose}>
+<Sheet title={GENERAL.saveACopy} {onclose}>
   <ul>
     {#each Object.keys(EXPORTERS) as Kind[] as kind (kind)}
       {@const [words, use] = COPIES[kind]}
@@ -41,7 +41,7 @@
       </li>
     {/each}
   </ul>
-  <p role="alert">{stage === 'unreadable' ? IN_AND_OUT.noCopy : ''}</p>
+  <p role="alert">{stage === 'unreadable' ? IMPORT_EXPORT.noCopy : ''}</p>
 </Sheet>
 
 <style>

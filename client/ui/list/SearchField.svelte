@@ -2,7 +2,7 @@
   /** The search field in the header. It filters the rows and stays visible while scrolling. Esc shows all rows again. */
   import Icon from '../components/Icon.svelte'
   import type { Controls } from './controls.svelte.ts'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { ITEM } from '../messages/items.ts'
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
@@ -25,16 +25,16 @@
     type="search"
     dir="auto"
     translate="no"
-    aria-label={WORDS.searchThisList}
-    placeholder={WORDS.search}
+    aria-label={GENERAL.searchThisList}
+    placeholder={GENERAL.search}
     autocomplete="off"
     enterkeyhint="search"
     bind:value={() => controls.search ?? '', (query) => (controls.search = query)}
     {onkeydown}
     {@attach (field) => field.focus({ preventScroll: true })}
   />
-  <span class="found" role="status">{ITEM.found(controls.visible.length, controls.calm.shown.length)}</span>
-  <button type="button" class="button small square" aria-label={WORDS.closeSearch} onclick={onclose}><Icon name="close" /></button>
+  <span class="found" role="status">{ITEM.found(controls.visible.length, controls.order.shown.length)}</span>
+  <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}><Icon name="close" /></button>
 </div>
 
 <style>

@@ -5,7 +5,7 @@
    */
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
-  import { keepStored } from './persistent-storage.ts'
+  import { requestPersistence } from './persistent-storage.ts'
   import { copyText } from '../browser/clipboard-and-files.ts'
   import type { ShareProps } from '../components/lazy-parts.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
@@ -13,8 +13,8 @@
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
   import type { QrCode } from './qr-code.ts'
   import Sheet from '../components/Sheet.svelte'
-  import { shareWords, WORDS } from '../messages/general.ts'
-  import { IN_AND_OUT } from '../messages/import-export.ts'
+  import { shareTitles, GENERAL } from '../messages/general.ts'
+  import { IMPORT_EXPORT } from '../messages/import-export.ts'
 
   let { name, link, oncopy, onServer = null, onkeep, onclose }: ShareProps = $props()
 
@@ -28,7 +28,7 @@
 
   onMount(() => {
     // Sharing shows that the list matters to the user, so ask for persistent storage now.
-    void keepStored()
+    void requestPersistence()
     void loadLinks()
   })
 
@@ -62,33 +62,33 @@
 
   function send(): void {
     // Rejects when the user cancels, which is not an error.
-    navigator.share({ title: name, url: best, ...(willWarn(best) && { text: WORDS.pressToOpen }) }).catch(() => {})
+    navigator.share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.pressToOpen }) }).catch(() => {})
   }
 </script>
 
-<Sheet {...shareWords(name)} {onclose}>
+<Sheet {...shareTitles(name)} {onclose}>
   {#if canSend}
     <div class="send">
-      <button type="button" class="button solid" onclick={send}><Icon name="send" />{WORDS.send}</button>
-      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>{IN_AND_OUT.copyAsText}</button>{/if}
+      <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
+      {#if oncopy !== undefined}<button type="button" class="button line" onclick={oncopy}>{IMPORT_EXPORT.copyAsText}</button>{/if}
     </div>
   {/if}
   {#if isReachable}
     <div class="phone" class:large={isLarge}>
       <div class="code">
         {#if code !== null}
-          <svg viewBox="0 0 {code.size} {code.size}" role="img" aria-label={WORDS.qrCode} shape-rendering="crispEdges"
+          <svg viewBox="0 0 {code.size} {code.size}" role="img" aria-label={GENERAL.qrCode} shape-rendering="crispEdges"
             ><path d={code.path} /></svg
           >
         {/if}
       </div>
       <div>
-        <p class="sea">{WORDS.pointAPhone}</p>
-        {#if willWarn(best)}<p class="warns">{WORDS.willWarn}</p>{/if}
+        <p class="sea">{GENERAL.pointAPhone}</p>
+        {#if willWarn(best)}<p class="warns">{GENERAL.willWarn}</p>{/if}
       </div>
     </div>
   {:else}
-    <p class="sea alone">{WORDS.keepsInCompany}</p>
+    <p class="sea alone">{GENERAL.keepsInCompany}</p>
   {/if}
   <div class="box">
     <code dir="ltr" title={best}>{shownLink}</code>
@@ -96,31 +96,31 @@
     <button type="button" class="button solid copy" autofocus onclick={() => copy(linkMessage(best))}>
       <Icon name={copied === true ? 'check' : 'copy'} />
       <span class="label">
-        <span class:away={copied === true}>{WORDS.copyLink}</span>
-        <span class:away={copied !== true} aria-hidden={copied !== true}>{WORDS.copied}</span>
+        <span class:away={copied === true}>{GENERAL.copyLink}</span>
+        <span class:away={copied !== true} aria-hidden={copied !== true}>{GENERAL.copied}</span>
       </span>
     </button>
   </div>
-  {#if copied === false}<p class="fine trouble" role="alert">{WORDS.notCopied}</p>{/if}
+  {#if copied === false}<p class="fine trouble" role="alert">{GENERAL.notCopied}</p>{/if}
   {#if second !== null}
     <p class="fine">
-      {WORDS.ifThatDoesNotOpen}
+      {GENERAL.ifThatDoesNotOpen}
       {new URL(second).host}
-      <button type="button" class="button small text" onclick={() => copy(linkMessage(second))}>{WORDS.copy}</button>
+      <button type="button" class="button small text" onclick={() => copy(linkMessage(second))}>{GENERAL.copy}</button>
     </p>
   {/if}
   <p class="acts">
     {#if oncopy !== undefined && !canSend}
-      <button type="button" class="button small text" onclick={oncopy}>{IN_AND_OUT.copyAsText}</button>
+      <button type="button" class="button small text" onclick={oncopy}>{IMPORT_EXPORT.copyAsText}</button>
     {/if}
-    <a class="button small text" href={link} target="_blank" rel="noopener">{WORDS.openAnotherTab}</a>
+    <a class="button small text" href={link} target="_blank" rel="noopener">{GENERAL.openAnotherTab}</a>
     {#if code !== null}
       <button type="button" class="button small text" aria-pressed={isLarge} onclick={() => (isLarge = !isLarge)}
-        >{WORDS.showItLarge}</button
+        >{GENERAL.showItLarge}</button
       >
     {/if}
   </p>
-  <p class="fine">{onServer === null || onServer.is === 'off' ? WORDS.whoeverHasTheLink : SERVER.link}</p>
+  <p class="fine">{onServer === null || onServer.is === 'off' ? GENERAL.whoeverHasTheLink : SERVER.link}</p>
   {#if onServer !== null && onkeep !== undefined}<OnServer copy={onServer} {onkeep} />{/if}
 </Sheet>
 

@@ -5,18 +5,18 @@
   import Conflicts from './Conflicts.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict, Item } from '../../view.ts'
-  import { past } from '../components/delayed.svelte.ts'
+  import { deadlinePassed } from '../components/delayed.svelte.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
-  import { listen } from '../rows/line-breaks.ts'
-  import { lookAtChanged } from './missed-changes.svelte.ts'
+  import { handleInput } from '../rows/line-breaks.ts'
+  import { scrollToNextChange } from './missed-changes.svelte.ts'
   import Said from '../components/UserText.svelte'
   import { cleanLine } from '../../text/clean.ts'
-  import { limited } from '../browser/limited-input.ts'
+  import { limitLength } from '../browser/limited-input.ts'
   import { pasteAsLine } from '../browser/paste.ts'
-  import { count, WORDS } from '../messages/general.ts'
+  import { count, GENERAL } from '../messages/general.ts'
   import { waitsFor } from '../messages/recovery.ts'
   import { ALL_DONE, ITEM } from '../messages/items.ts'
-  import { sumUp } from '../messages/missed-changes.ts'
+  import { summarizeChanges } from '../messages/missed-changes.ts'
 
   interface Props {
     name: string
@@ -55,10 +55,10 @@
   let initialName = ''
   let opener = $state<HTMLElement | null>(null)
 
-  let missedChanges = $derived(controls.apart.meanwhile)
+  let missedChanges = $derived(controls.offline.missedChanges)
   let done = $derived(items.reduce((sum, item) => sum + (item.done ? 1 : 0), 0))
   let waiting = $derived(items.filter((item) => item.standing.is === 'pending'))
-  const late = past(() =>
+  const late = deadlinePassed(() =>
     waiting.length === 0
       ? null
       : Math.min(...waiting.map((item) => (item.standing.is === 'pending' ? item.standing.since : Infinity))) + LATE_MS,
@@ -108,7 +108,7 @@
   }
 
   const attachInput = (field: HTMLTextAreaElement) =>
-    listen(field, { text: () => text, typed, enter: () => void leave(true), lines: (lines) => typed(cleanLine(lines)) })
+    handleInput(field, { text: () => text, typed, enter: () => void leave(true), lines: (lines) => typed(cleanLine(lines)) })
 
   function focusAndSelect(field: HTMLTextAreaElement): void {
     field.focus()
@@ -123,14 +123,14 @@
       <textarea
         rows="1"
         dir="auto"
-        aria-label={WORDS.nameOfTheList}
+        aria-label={GENERAL.nameOfTheList}
         enterkeyhint="done"
         autocomplete="off"
         value={text}
         {onkeydown}
         onpaste={pasteAsLine}
         onblur={(event) => document.activeElement !== event.currentTarget && end(true)}
-        {@attach limited(NAME_MAX)}
+        {@attach limitLength(NAME_MAX)}
         {@attach attachInput}
         {@attach focusAndSelect}></textarea>
     {:else if locked}
@@ -144,19 +144,19 @@
   {#if instead !== null}
     <span class="sea copying"><Said words={instead} /></span>
   {:else if items.length === 0}
-    <span>{WORDS.nothingYet}</span>
+    <span>{GENERAL.nothingYet}</span>
   {:else}
     <span>{count(items.length, 'item')}</span>
     {#if done === items.length}
-      <span>{WORDS.allDone}</span>
+      <span>{GENERAL.allDone}</span>
     {:else if done > 0}
       <span>{ALL_DONE.count(done)}</span>
     {/if}
     {#if waiting.length > 0 && late.on}
-      {#if controls.apart.away === null}
+      {#if controls.offline.away === null}
         <span><b>{ITEM.notYetAgreed(waiting.length)}</b></span>
       {:else}
-        <span><Said words={waitsFor(controls.apart.away, waiting.length)} /></span>
+        <span><Said words={waitsFor(controls.offline.away, waiting.length)} /></span>
       {/if}
     {/if}
   {/if}
@@ -166,12 +166,12 @@
   <p class="since">
     {#if copy !== null}
       {#key copy}<Said words={copy} />{/key}
-      {#if offersServer}{WORDS.stop}{WORDS.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
+      {#if offersServer}{GENERAL.stop}{GENERAL.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
           >{SERVER.keep}</button
         >{/if}
     {:else if missedChanges.news.length > 0}
-      <button type="button" onclick={() => lookAtChanged(missedChanges)}>
-        <Said words={sumUp(missedChanges.news, missedChanges.since, Date.now())} />
+      <button type="button" onclick={() => scrollToNextChange(missedChanges)}>
+        <Said words={summarizeChanges(missedChanges.news, missedChanges.since, Date.now())} />
       </button>
     {/if}
   </p>

@@ -6,7 +6,7 @@ import type { Item, ItemId, NewItem, Action } from '../../view.ts'
 /** How long to wait for an added item to appear in the view. */
 const WAIT_MAX_MS = 1_000
 
-export class Adding {
+export class PendingAdds {
   #pending: { readonly after: ItemId | null; readonly before: ReadonlySet<ItemId>; readonly at: number } | null = null
   readonly #order: SteadyOrder
   readonly #action: (action: Action) => void
@@ -16,7 +16,7 @@ export class Adding {
     this.#action = action
   }
 
-  get isUnderWay(): boolean {
+  get isPending(): boolean {
     return this.#pending !== null
   }
 

@@ -5,10 +5,10 @@
 import { isAlone } from './offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Holder, Item, ActivityEntry, PersonId, View } from '../../view.ts'
-import { fleetWords } from '../messages/cluster.ts'
-import { count, nameOf, short, WORDS } from '../messages/general.ts'
-import { wasFirst } from '../messages/taking.ts'
-import { unmarked } from '../messages/user-text.ts'
+import { clusterStatusText } from '../messages/cluster.ts'
+import { count, nameOf, short, GENERAL } from '../messages/general.ts'
+import { takenFirstText } from '../messages/taking.ts'
+import { withoutIsolates } from '../messages/user-text.ts'
 
 const BATCH_MS = 3_000
 const LONG_MS = 2_000
@@ -17,7 +17,7 @@ const CLUSTER = textsOf('cluster')
 const EVENT_TEXTS = textsOf('deeds')
 
 /** Summarizes changes, as in "Ben added Rope. Chi finished 2 items." Includes changes that `me` made in another tab. */
-export function sayNews(activity: readonly ActivityEntry[], me: PersonId): string {
+export function describeActivity(activity: readonly ActivityEntry[], me: PersonId): string {
   const groups = new Map<string, ActivityEntry[]>()
   for (const one of activity) {
     const key = JSON.stringify([one.by?.id ?? null, one.did])
@@ -25,14 +25,14 @@ export function sayNews(activity: readonly ActivityEntry[], me: PersonId): strin
   }
   return [...groups.values()]
     .map(([first, ...more]) => {
-      const who = first!.by === null ? WORDS.somebody : first!.by.id === me ? null : unmarked(nameOf(first!.by))
+      const who = first!.by === null ? GENERAL.somebody : first!.by.id === me ? null : withoutIsolates(nameOf(first!.by))
       const what = more.length === 0 || first!.did === 'renamed' ? short([first!, ...more].at(-1)!.what) : count(more.length + 1, 'item')
       return EVENT_TEXTS.says(who, first!.did, what)
     })
-    .join(WORDS.space)
+    .join(GENERAL.space)
 }
 
-export class Speech {
+export class Announcer {
   polite = $state('')
   assertive = $state('')
   #lastNumber: number | null = null
@@ -44,20 +44,20 @@ export class Speech {
   /** Ids of other users' takes that were already announced as having come first. */
   readonly #announcedTakes = new Set<string>()
 
-  say(sentence: string): void {
-    const text = unmarked(sentence)
+  announce(sentence: string): void {
+    const text = withoutIsolates(sentence)
     // A screen reader repeats a text only if the live region changes, so append a no-break space.
     this.polite = this.polite === text ? `${text}\u00a0` : text
   }
 
   /** Call with each new view. `panel`: the cluster panel is open, so leader changes are announced too. */
-  hear(view: View, panel: boolean): void {
+  update(view: View, panel: boolean): void {
     this.#announceActivity(view)
     this.#announceAgreed(view)
     this.#announceQuorumLoss(view)
     const leader = view.fleet.tabs.find((tab) => tab.id === view.fleet.leader)
     if (leader !== undefined && leader.id !== this.#leader) {
-      if (panel && this.#leader !== null) this.say(CLUSTER.newLeader(leader.me ? null : nameOf(leader.person), leader.term))
+      if (panel && this.#leader !== null) this.announce(CLUSTER.newLeader(leader.me ? null : nameOf(leader.person), leader.term))
       this.#leader = leader.id
     }
   }
@@ -75,7 +75,7 @@ export class Speech {
     if (this.#batch.length === 0 || this.#timer !== null) return
     this.#timer = setTimeout(() => {
       this.#timer = null
-      this.say(sayNews(this.#batch, view.me.id))
+      this.announce(describeActivity(this.#batch, view.me.id))
       this.#batch = []
     }, BATCH_MS)
   }
@@ -90,13 +90,13 @@ export class Speech {
       if (item.holder?.wasFirst === true) this.#announceLostTake(item.holder, item.text)
     }
     this.#pending = pending
-    if (agreed > 0) this.say(EVENT_TEXTS.editsAgreed(agreed))
+    if (agreed > 0) this.announce(EVENT_TEXTS.editsAgreed(agreed))
   }
 
   #announceLostTake(holder: Holder, text: string): void {
     if (this.#announcedTakes.has(holder.take)) return
     this.#announcedTakes.add(holder.take)
-    this.say(wasFirst(holder, text))
+    this.announce(takenFirstText(holder, text))
   }
 
   #wasLate(id: string): boolean {
@@ -108,7 +108,7 @@ export class Speech {
     // A tab that is offline with its own copy shows that below the title, and needs no alert.
     const tooFew = view.fleet.mood === 'too-few' && view.list.at === 'here' && !isAlone(view.fleet)
     if (tooFew && !this.#tooFew) {
-      this.assertive = CLUSTER.cutOff(fleetWords(view.fleet, { sending: false, choosing: false }).join(''))
+      this.assertive = CLUSTER.cutOff(clusterStatusText(view.fleet, { sending: false, choosing: false }).join(''))
     } else if (!tooFew && this.#tooFew) {
       this.assertive = ''
     }

@@ -2,25 +2,25 @@
  * The UI-only state of an open list: typed text, focused row, hidden done items, search and local toasts. It turns user input into actions,
  * without knowing how they are executed.
  */
-import { Apart } from './disconnected.svelte.ts'
+import { OfflineState } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
-import { sawIn } from '../rows/editing.ts'
+import { editBase } from '../rows/editing.ts'
 import type { Destination } from './keys.ts'
-import type { Places } from '../rows/motion.ts'
+import type { RowPositions } from '../rows/motion.ts'
 import { afterStep, linesOf, predecessor } from '../rows/order.ts'
-import { RowTyping } from './row-typing.svelte.ts'
-import { isFound, searchKey } from './search-key.ts'
-import { Speech } from './announcements.svelte.ts'
+import { RowEditing } from './row-typing.svelte.ts'
+import { matchesSearch, searchKey } from './search-key.ts'
+import { Announcer } from './announcements.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import type { Item, ItemId, NewItem, View, Action } from '../../view.ts'
-import { short, WORDS } from '../messages/general.ts'
+import { short, GENERAL } from '../messages/general.ts'
 import { ALL_DONE, ITEM } from '../messages/items.ts'
-import { hasIt, TAKING } from '../messages/taking.ts'
+import { heldItemText, TAKING } from '../messages/taking.ts'
 
 export { DRAFT, type Editing } from '../rows/editing.ts'
 
-export interface OwnToast {
+export interface LocalToast {
   readonly words: string
   readonly label: string | null
   readonly act: () => void
@@ -28,27 +28,27 @@ export interface OwnToast {
 
 export type SheetName = 'share' | 'keys' | 'forget' | 'name' | 'go-on' | 'bring-in' | 'save' | 'deleted' | 'history' | 'language'
 
-export class Controls extends RowTyping {
-  readonly speech = new Speech()
-  readonly apart: Apart
+export class Controls extends RowEditing {
+  readonly announcer = new Announcer()
+  readonly offline: OfflineState
   readonly done: DoneItems
   readonly typists = new Typists()
   search = $state.raw<string | null>(null)
   sheet = $state.raw<SheetName | null>(null)
-  toast = $state.raw<OwnToast | null>(null)
+  toast = $state.raw<LocalToast | null>(null)
   canTake = $state.raw(false)
   /** The files or text dropped or pasted on the page, for the import sheet. */
-  brought = $state.raw<readonly File[] | string | null>(null)
+  importSource = $state.raw<readonly File[] | string | null>(null)
   /** The item whose history is shown, and the sheet to return to. */
-  past = $state.raw<{ readonly of: ItemId; readonly from: SheetName | null } | null>(null)
+  openHistory = $state.raw<{ readonly of: ItemId; readonly from: SheetName | null } | null>(null)
   /** Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the same frame. */
-  rearranging: Places['focus'] = null
+  rearranging: RowPositions['focus'] = null
 
   readonly #visible = $derived.by(() => {
     const terms = searchTerms(this.search)
     // A search also finds hidden done items.
-    const isVisible = (item: Item): boolean => (terms.length === 0 ? !this.done.hides(item) : isFound(item, terms))
-    const visible = this.calm.shown.filter((item) => item.id === this.editedId || isVisible(item))
+    const isVisible = (item: Item): boolean => (terms.length === 0 ? !this.done.hides(item) : matchesSearch(item, terms))
+    const visible = this.order.shown.filter((item) => item.id === this.editedId || isVisible(item))
     // Return the same array while its items are unchanged, so that starting an edit re-renders nothing.
     if (!isSame(visible, this.#lastVisible)) this.#lastVisible = visible
     return this.#lastVisible
@@ -57,23 +57,23 @@ export class Controls extends RowTyping {
   /** Sequence number of the last text that undo gave back. */
   #returned = 0
   /** The number of done items, hidden or not. */
-  readonly finished = $derived(this.calm.shown.filter(({ done }) => done).length)
+  readonly doneCount = $derived(this.order.shown.filter(({ done }) => done).length)
   /** The number of hidden done items. A search may still show them. */
-  readonly folded = $derived(this.calm.shown.filter((item) => this.done.hides(item)).length)
+  readonly hiddenCount = $derived(this.order.shown.filter((item) => this.done.hides(item)).length)
 
   constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {
       if (this.#hides(given)) this.search = null
       action(given)
     })
-    this.apart = new Apart(keyOf(link))
+    this.offline = new OfflineState(keyOf(link))
     this.done = new DoneItems(keyOf(link), () => this.#rearrange())
   }
 
   /** Whether the current search would hide an item that this action adds. */
   #hides(action: Action): boolean {
     const terms = searchTerms(this.search)
-    return terms.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => isFound(item, terms))
+    return terms.length > 0 && (action.do === 'add' || action.do === 'paste') && !action.items.every((item) => matchesSearch(item, terms))
   }
 
   override get visible(): readonly Item[] {
@@ -83,22 +83,22 @@ export class Controls extends RowTyping {
   receive(view: View): void {
     const { list } = view
     const items = 'items' in list ? list.items : []
-    this.apart.receive(view)
+    this.offline.receive(view)
     this.typists.receive(view.typing)
     this.canTake = view.can.take
     if (list.at === 'here' && view.can.edit) this.resume(items)
-    const next = this.ghost.among(items, this.editedId, view.deletedBy)
+    const next = this.ghost.mergeInto(items, this.editedId, view.deletedBy)
     this.follow(next)
-    this.done.receive(this.calm.shown, next)
+    this.done.receive(this.order.shown, next)
     this.items = next
-    this.calm.receive(this.done.inOrder(next))
-    this.goOnBelow(items)
+    this.order.receive(this.done.inOrder(next))
+    this.followAddedItem(items)
     this.#putBack(view.returned)
   }
 
   action(action: Action): void {
-    if (action.do === 'undo' || action.do === 'redo' || action.do === 'again' || action.do === 'send-again') this.calm.expectOwn()
-    this.give(action)
+    if (action.do === 'undo' || action.do === 'redo' || action.do === 'again' || action.do === 'send-again') this.order.expectOwn()
+    this.dispatch(action)
   }
 
   /**
@@ -120,7 +120,7 @@ export class Controls extends RowTyping {
   }
 
   leave(): void {
-    this.apart.meanwhile.leave()
+    this.offline.missedChanges.leave()
     this.sendTyped()
   }
 
@@ -132,13 +132,13 @@ export class Controls extends RowTyping {
   }
 
   /** Opens the import preview for files or text. With null, the user picks the source there. */
-  bringIn(what: readonly File[] | string | null): void {
-    this.brought = what
+  openImport(what: readonly File[] | string | null): void {
+    this.importSource = what
     this.sheet = 'bring-in'
   }
 
   check(id: ItemId, done: boolean): void {
-    this.give({ do: 'check', id, done })
+    this.dispatch({ do: 'check', id, done })
   }
 
   /** Toggles the user's take on an item. If another user holds it, shows a toast that offers to take it over. */
@@ -146,9 +146,9 @@ export class Controls extends RowTyping {
     const item = this.item(id)
     if (item === undefined || !this.canTake) return
     const { holder, text, done } = item
-    const takeFrom = (from: string | null): void => this.give({ do: 'take', id, from })
-    if (holder?.me === true) this.give({ do: 'give-back', id, from: holder.take })
-    else if (holder !== undefined) this.tell(hasIt(holder, text), TAKING.takeOver, () => takeFrom(holder.take))
+    const takeFrom = (from: string | null): void => this.dispatch({ do: 'take', id, from })
+    if (holder?.me === true) this.dispatch({ do: 'give-back', id, from: holder.take })
+    else if (holder !== undefined) this.showToast(heldItemText(holder, text), TAKING.takeOver, () => takeFrom(holder.take))
     else if (!done) takeFrom(null)
   }
 
@@ -158,57 +158,57 @@ export class Controls extends RowTyping {
     if (this.editedId === id) {
       if (!this.ghost.is(id)) this.sendTyped()
       // Send the text that the user saw, because the open editor hides others' concurrent edits.
-      if (this.editing?.what === 'item') was = sawIn(this.editing).was
+      if (this.editing?.what === 'item') was = editBase(this.editing).was
       this.editing = null
     }
-    this.calm.expectOwn()
-    this.give({ do: 'delete', id, ...(was !== undefined && { was }) })
+    this.order.expectOwn()
+    this.dispatch({ do: 'delete', id, ...(was !== undefined && { was }) })
     this.focus(neighbour)
   }
 
   /** Restores a deleted item or an earlier text. Without `text`, the item returns as it was. */
-  bringBack(id: ItemId, text?: string): void {
-    this.calm.expectOwn()
-    this.give({ do: 'bring-back', id, ...(text !== undefined && { text }) })
+  restore(id: ItemId, text?: string): void {
+    this.order.expectOwn()
+    this.dispatch({ do: 'bring-back', id, ...(text !== undefined && { text }) })
   }
 
   showHistory(of: ItemId): void {
-    this.past = { of, from: this.sheet }
+    this.openHistory = { of, from: this.sheet }
     this.sheet = 'history'
   }
 
   move(id: ItemId, after: ItemId | null): void {
-    const { shown } = this.calm
+    const { shown } = this.order
     // With done items at the end, the first done item is still displayed after the open ones.
-    this.calm.move(id, after ?? predecessor(shown, this.peers(id, shown)[0]?.id ?? id))
-    this.give({ do: 'move', id, after })
+    this.order.move(id, after ?? predecessor(shown, this.siblings(id, shown)[0]?.id ?? id))
+    this.dispatch({ do: 'move', id, after })
     const { visible } = this
     const at = visible.findIndex((item) => item.id === id)
-    if (at >= 0) this.speech.say(ITEM.place(short(visible[at]!.text), at + 1, visible.length))
+    if (at >= 0) this.announcer.announce(ITEM.place(short(visible[at]!.text), at + 1, visible.length))
   }
 
   step(id: ItemId, step: Destination): void {
-    const after = afterStep(this.peers(id, this.calm.shown), this.peers(id, this.visible), id, step)
+    const after = afterStep(this.siblings(id, this.order.shown), this.siblings(id, this.visible), id, step)
     if (after !== undefined) this.move(id, after)
   }
 
   /** The items that this one can be reordered with. Done items at the end are reordered among themselves. */
-  peers(id: ItemId, among: readonly Item[]): readonly Item[] {
+  siblings(id: ItemId, among: readonly Item[]): readonly Item[] {
     const own = this.item(id)
-    return own === undefined ? among : this.done.besides(own, among)
+    return own === undefined ? among : this.done.siblings(own, among)
   }
 
   again(id: ItemId): void {
     const ghost = this.ghost.item
     if (ghost?.id !== id) return this.action({ do: 'again', id })
-    const after = predecessor(this.calm.shown, id)
+    const after = predecessor(this.order.shown, id)
     this.ghost.drop()
     this.add(after, [{ text: ghost.text, done: false }])
   }
 
   dismiss(id: ItemId): void {
     if (this.ghost.is(id)) this.ghost.drop()
-    else this.give({ do: 'dismiss', id })
+    else this.dispatch({ do: 'dismiss', id })
   }
 
   neighbour(id: ItemId, step: Destination): ItemId | null {
@@ -220,13 +220,13 @@ export class Controls extends RowTyping {
 
   // Done items
 
-  fold(): void {
-    this.calm.expectOwn()
+  hideDone(): void {
+    this.order.expectOwn()
     this.done.hidden = true
-    this.tell(ALL_DONE.hid(this.finished), WORDS.show, () => this.unfold())
+    this.showToast(ALL_DONE.hid(this.doneCount), GENERAL.show, () => this.showDone())
   }
 
-  unfold(): void {
+  showDone(): void {
     this.done.hidden = false
     this.toast = null
   }
@@ -238,20 +238,20 @@ export class Controls extends RowTyping {
 
   putDoneAtEnd(on: boolean): void {
     this.done.atEnd = on
-    this.calm.expectOwn()
-    this.calm.receive(this.done.inOrder(this.items))
+    this.order.expectOwn()
+    this.order.receive(this.done.inOrder(this.items))
   }
 
-  tell(words: string, label: string | null = null, act: () => void = () => {}): void {
+  showToast(words: string, label: string | null = null, act: () => void = () => {}): void {
     this.toast = { words, label, act }
-    this.speech.say(words)
+    this.announcer.announce(words)
   }
 
   end(): void {
-    this.calm.end()
+    this.order.end()
     this.drafts.end()
     this.done.end()
-    this.speech.end()
+    this.announcer.end()
   }
 
   /** Moves or hides ticked items after their delay. Focus goes to a neighbour, so that the page does not scroll after them. */
@@ -262,8 +262,8 @@ export class Controls extends RowTyping {
     const isFocused = current !== null && leaving.has(current) && document.activeElement?.matches('[data-item] input') === true
     const at = visible.findIndex(({ id }) => id === current)
     const stays = [...visible.slice(at + 1), ...visible.slice(0, Math.max(at, 0)).toReversed()].find(({ id }) => !leaving.has(id))
-    this.calm.leaving = leaving
-    this.calm.receive(next)
+    this.order.leaving = leaving
+    this.order.receive(next)
     if (isFocused && stays !== undefined) this.focus(stays.id)
   }
 }

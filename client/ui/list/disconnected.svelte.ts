@@ -1,9 +1,9 @@
 /** UI state about disconnection: which members pending edits wait for, and the conflicts to resolve after reconnecting. */
 import { absentees, isAlone } from './offline-status.ts'
 import type { ShownConflict, ItemId, Person, View } from '../../view.ts'
-import { Meanwhile } from './missed-changes.svelte.ts'
+import { MissedChanges } from './missed-changes.svelte.ts'
 
-export class Apart {
+export class OfflineState {
   /** The users that edits wait for while this tab is offline with its own copy. Otherwise null. */
   away = $state.raw<readonly Person[] | null>(null)
   /** Users last seen days ago, while no other user is connected. They may have continued in another cluster. */
@@ -12,16 +12,16 @@ export class Apart {
   conflicts = $state.raw<ReadonlyMap<ItemId, readonly ShownConflict[]>>(new Map())
   /** This browser's device type, such as "phone". Null if unknown. */
   device = $state.raw<string | null>(null)
-  readonly meanwhile: Meanwhile
+  readonly missedChanges: MissedChanges
 
   /** `list`: the list's key in browser storage. */
   constructor(list: string) {
-    this.meanwhile = new Meanwhile(list)
+    this.missedChanges = new MissedChanges(list)
   }
 
   receive(view: View): void {
     const { list, fleet, goingOn } = view
-    this.meanwhile.receive(view)
+    this.missedChanges.receive(view)
     this.away = list.at === 'here' && isAlone(fleet) ? absentees(fleet) : null
     this.missed = this.away === null && fleet.tabs.every(({ mine }) => mine) ? view.missed : []
     this.device = fleet.tabs.find(({ me }) => me)?.device ?? null

@@ -59,7 +59,7 @@ export class DoneItems {
   }
 
   /** The items in `among` that this item can be reordered with. */
-  besides(item: Item, among: readonly Item[]): readonly Item[] {
+  siblings(item: Item, among: readonly Item[]): readonly Item[] {
     return this.#atEnd ? among.filter((one) => this.#wasDone(one) === this.#wasDone(item)) : among
   }
 

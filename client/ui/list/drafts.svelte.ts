@@ -135,7 +135,7 @@ export class Drafts {
 }
 
 /** Call on `pagehide`. Marks all of this tab's drafts as free for the next tab that opens their list. */
-export function leaveTyped(): void {
+export function releaseDrafts(): void {
   for (const key of keysOf('sessionStorage', SESSION_PREFIX)) {
     const typed = parseDraft(read('sessionStorage', key))
     if (typed === null) continue

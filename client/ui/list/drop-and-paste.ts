@@ -3,7 +3,7 @@
 const FIELDS = 'input:not([type=checkbox]), textarea, [contenteditable]'
 
 /** Listens on the document, and calls `take` with the files or the text. Returns a cleanup function. */
-export function fromOutside(take: (what: readonly File[] | string) => void, dragging: (isOver: boolean) => void): () => void {
+export function watchDropAndPaste(take: (what: readonly File[] | string) => void, dragging: (isOver: boolean) => void): () => void {
   const controller = new AbortController()
   const { signal } = controller
   const isOutsideFields = ({ target }: Event): boolean =>
@@ -54,7 +54,7 @@ function readTransfer(data: DataTransfer | null, take: (what: readonly File[] | 
   const files = [...(data?.files ?? [])]
   const dropped = [...(data?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? [])
   if (dropped.some((entry) => entry.isDirectory)) {
-    import('../../import/folders.ts').then(({ filesIn }) => filesIn(dropped)).then(take, () => take(files))
+    import('../../import/folders.ts').then(({ collectFiles: filesIn }) => filesIn(dropped)).then(take, () => take(files))
     return
   }
   if (files.length > 0) return take(files)

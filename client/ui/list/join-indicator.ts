@@ -2,14 +2,14 @@
 import type { Hue, View } from '../../view.ts'
 
 /** `along`: the boat's position, from 0 to 1. `wake`: the fraction of the list received, or null before the transfer starts. */
-export interface Sailing {
+export interface JoinIndicator {
   readonly hue: Hue
   readonly along: number
   readonly wake: number | null
 }
 
 /** Null when the tab is not joining. */
-export function sailingIn({ list, me }: View): Sailing | null {
+export function joinIndicatorOf({ list, me }: View): JoinIndicator | null {
   const { hue } = me.flag
   if (list.at === 'copying') return { hue, along: list.share, wake: list.share }
   if (list.at === 'looking') return { hue, along: 0, wake: null }

@@ -3,16 +3,16 @@ import { isComposed } from '../rows/composition.ts'
 
 export type Destination = 'up' | 'down' | 'top' | 'end'
 
-export type ItemAct =
+export type ItemShortcut =
   | { readonly do: 'go'; readonly to: Destination }
   | { readonly do: 'move'; readonly to: Destination }
   | { readonly do: 'edit' | 'delete' | 'take' | 'menu' }
 
-export type TypingAct =
+export type TypingShortcut =
   | { readonly do: 'keep' | 'keep-above' | 'split' | 'join' | 'done-next' | 'stop' | 'delete-empty' | 'undo' | 'redo' }
   | { readonly do: 'go' | 'move'; readonly to: 'up' | 'down' }
 
-export type PageAct = 'add' | 'search' | 'undo' | 'redo' | 'share' | 'cluster' | 'keys'
+export type PageShortcut = 'add' | 'search' | 'undo' | 'redo' | 'share' | 'cluster' | 'keys'
 
 export interface Key {
   readonly key: string
@@ -49,7 +49,7 @@ export function arrowOf(key: string, direction: Direction): 'forward' | 'back' |
 
 const STEPS: { readonly [key: string]: Destination } = { ArrowUp: 'up', ArrowDown: 'down', Home: 'top', End: 'end' }
 
-export function onItem(key: Key, mac: boolean, direction: Direction = 'ltr'): ItemAct | null {
+export function itemShortcut(key: Key, mac: boolean, direction: Direction = 'ltr'): ItemShortcut | null {
   if (isComposed(key)) return null
   const step = STEPS[key.key]
   if (step !== undefined) {
@@ -65,7 +65,7 @@ export function onItem(key: Key, mac: boolean, direction: Direction = 'ltr'): It
   return null
 }
 
-export function whileTyping(key: Key, caret: CaretPosition, mac: boolean): TypingAct | null {
+export function typingShortcut(key: Key, caret: CaretPosition, mac: boolean): TypingShortcut | null {
   if (isComposed(key)) return null
   if (key.key === 'Enter') {
     if (key.ctrlKey || key.metaKey) return { do: 'done-next' }
@@ -80,19 +80,19 @@ export function whileTyping(key: Key, caret: CaretPosition, mac: boolean): Typin
     return null
   }
   if (key.key === 'Backspace' && hasNoModifier(key) && caret.atStart) return { do: caret.empty ? 'delete-empty' : 'join' }
-  const command = undoing(key)
+  const command = undoShortcut(key)
   return command !== null && !caret.typed ? { do: command } : null
 }
 
 /** Page-wide shortcuts. `inField`: focus is in a text field. `single`: shortcuts without a modifier key are enabled (WCAG 2.1.4). */
-export function anywhere(key: Key, at: { readonly inField: boolean; readonly single: boolean }): PageAct | null {
+export function pageShortcut(key: Key, at: { readonly inField: boolean; readonly single: boolean }): PageShortcut | null {
   if (isComposed(key) || at.inField) return null
-  const command = undoing(key)
+  const command = undoShortcut(key)
   if (command !== null) return command
   // Some keyboards need AltGr for `/` and `?`, which Windows reports as Ctrl and Alt.
   const isAltGr = (key.key === '/' || key.key === '?') && key.altKey
   if (!at.single || key.metaKey || ((key.ctrlKey || key.altKey) && !isAltGr)) return null
-  const shortcuts: { readonly [key: string]: PageAct } = { n: 'add', '/': 'search', s: 'share', c: 'cluster', '?': 'keys' }
+  const shortcuts: { readonly [key: string]: PageShortcut } = { n: 'add', '/': 'search', s: 'share', c: 'cluster', '?': 'keys' }
   return shortcuts[letterOf(key)] ?? null
 }
 
@@ -117,7 +117,7 @@ function hasMoveModifier(key: Key, mac: boolean): boolean {
   return arrow && key.ctrlKey && key.shiftKey === mac
 }
 
-export function undoing(key: Key): 'undo' | 'redo' | null {
+export function undoShortcut(key: Key): 'undo' | 'redo' | null {
   if (key.altKey || !(key.ctrlKey || key.metaKey)) return null
   const letter = letterOf(key)
   if (letter === 'z') return key.shiftKey ? 'redo' : 'undo'

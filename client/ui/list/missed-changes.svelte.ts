@@ -12,7 +12,7 @@ const SEEN_KEY_PREFIX = 'flotilla-seen:'
 /** How long a change must be on screen to count as seen. */
 export const SEEN_MS = 10_000
 
-export class Meanwhile {
+export class MissedChanges {
   /** The last change of each item. */
   changed = $state.raw<ReadonlyMap<ItemId, ActivityEntry>>(new Map())
   /** All changes since `since`, oldest first. */
@@ -96,7 +96,7 @@ export class Meanwhile {
 }
 
 /** Scrolls to the next off-screen change. If there is none, clears the marks and the summary. */
-export function lookAtChanged(missed: Meanwhile): void {
+export function scrollToNextChange(missed: MissedChanges): void {
   const rows = [...missed.changed.keys()].flatMap((id) => document.querySelector(`[data-item="${CSS.escape(id)}"]`) ?? [])
   const byPlace = rows.map((row) => ({ row, top: row.getBoundingClientRect().top })).toSorted((a, b) => a.top - b.top)
   const next = byPlace.find(({ top }) => top > window.innerHeight) ?? byPlace.find(({ top }) => top < 0)

@@ -1,10 +1,10 @@
 /** Handlers for the buttons of notices. */
 import type { Controls } from './controls.svelte.ts'
-import type { NoticeAct, ShownNotice } from './notices.ts'
+import type { NoticeAction, ShownNotice } from './notices.ts'
 import type { Action } from '../../view.ts'
 
 /** `onaction` receives the actions that are not edits of the list. */
-export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, onaction: (action: Action) => void): void {
+export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, controls: Controls, onaction: (action: Action) => void): void {
   if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
   else if (notice.is === 'back') {
     onaction({ do: 'seen-back' })
@@ -24,15 +24,15 @@ export function answer(notice: ShownNotice, act: NoticeAct, controls: Controls, 
 }
 
 /** Sends an edit. Also dismisses the name prompt, since a user who starts editing has read it or chosen to ignore it. */
-export function edit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
+export function sendEdit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
   if (notice?.is === 'opened' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'opened' })
   onaction(action)
 }
 
 /** Focuses the first item that has a conflict. */
 function showFirstConflict(controls: Controls): void {
-  const item = controls.calm.latest.find(({ id }) => controls.apart.conflicts.has(id))
-  if (item?.done === true) controls.unfold()
+  const item = controls.order.latest.find(({ id }) => controls.offline.conflicts.has(id))
+  if (item?.done === true) controls.showDone()
   if (item !== undefined) controls.focus(item.id)
   else document.querySelector('.conflict')?.scrollIntoView({ block: 'center' })
 }

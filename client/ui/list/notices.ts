@@ -1,10 +1,10 @@
 /** Chooses the one notice to show, with its appearance and buttons. */
 import { isAlone } from './offline-status.ts'
-import type { GoingOnNotice, Notice, OwnTabsStep, Tab, View } from '../../view.ts'
-import { WORDS } from '../messages/general.ts'
-import { GO_ON, goOnLabel } from '../messages/recovery.ts'
+import type { RecoveryNotice, Notice, PracticeGuideStep, Tab, View } from '../../view.ts'
+import { GENERAL } from '../messages/general.ts'
+import { RECOVERY, forceClusterLabel } from '../messages/recovery.ts'
 
-export type ShownNotice = Notice | GoingOnNotice
+export type ShownNotice = Notice | RecoveryNotice
 
 /** Highest priority first: risks of losing edits, then delays, then information. */
 const PRIORITY: readonly ShownNotice['is'][] = [
@@ -29,7 +29,7 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'twin',
 ]
 
-export function foremost(notices: readonly ShownNotice[]): ShownNotice | null {
+export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
   for (const is of PRIORITY) {
     const found = notices.find((notice) => notice.is === is)
     if (found !== undefined) return found
@@ -47,9 +47,9 @@ export function noticesIn(view: View): readonly ShownNotice[] {
   return goingOn === null ? remaining : [...recoveryNotices(view), ...remaining]
 }
 
-function recoveryNotices({ goingOn, list, fleet }: View): readonly GoingOnNotice[] {
+function recoveryNotices({ goingOn, list, fleet }: View): readonly RecoveryNotice[] {
   const { offer = null, back = null, conflicts = [] } = goingOn ?? {}
-  const notices: GoingOnNotice[] = []
+  const notices: RecoveryNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
   if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'go-on', missing: offer.missing, kept: fleet.sending })
   if (back !== null) {
@@ -60,25 +60,25 @@ function recoveryNotices({ goingOn, list, fleet }: View): readonly GoingOnNotice
   return notices
 }
 
-export type NoticeAct = keyof ReturnType<typeof labels>
+export type NoticeAction = keyof ReturnType<typeof labels>
 const labels = () => ({
-  who: WORDS.who,
-  save: WORDS.saveACopy,
-  'fresh-copy': WORDS.freshCopy,
-  reload: WORDS.reload,
-  'got-it': WORDS.gotIt,
-  later: WORDS.later,
-  'by-https': WORDS.openByHttps,
-  'end-lab': WORDS.endIt,
+  who: GENERAL.who,
+  save: GENERAL.saveACopy,
+  'fresh-copy': GENERAL.freshCopy,
+  reload: GENERAL.reload,
+  'got-it': GENERAL.gotIt,
+  later: GENERAL.later,
+  'by-https': GENERAL.openByHttps,
+  'end-lab': GENERAL.endIt,
   'go-on': null,
-  fine: WORDS.fine,
-  'use-my-name': WORDS.useMyName,
-  look: GO_ON.look,
-  'another-tab': WORDS.openAnotherTab,
+  fine: GENERAL.fine,
+  'use-my-name': GENERAL.useMyName,
+  look: RECOVERY.look,
+  'another-tab': GENERAL.openAnotherTab,
 })
 
-export function labelOf(act: NoticeAct, notice: ShownNotice): string {
-  return labels()[act] ?? goOnLabel(notice.is === 'go-on' || notice.is === 'newcomer' ? notice.missing : [])
+export function labelOf(act: NoticeAction, notice: ShownNotice): string {
+  return labels()[act] ?? forceClusterLabel(notice.is === 'go-on' || notice.is === 'newcomer' ? notice.missing : [])
 }
 
 type DeviceIcon = 'phone' | 'tablet' | 'computer'
@@ -89,16 +89,16 @@ export function deviceIcon(devices: readonly (string | null)[]): DeviceIcon | 't
   return more.length === 0 && (device === 'phone' || device === 'tablet' || device === 'computer') ? device : 'tabs'
 }
 
-const iconOf = (missing: readonly Tab[]): Look['icon'] => deviceIcon(missing.map(({ device }) => device))
+const iconOf = (missing: readonly Tab[]): NoticeAppearance['icon'] => deviceIcon(missing.map(({ device }) => device))
 
-export interface Look {
+export interface NoticeAppearance {
   readonly tone: 'pending' | 'trouble' | 'plain'
   readonly icon: 'boat' | 'flag' | 'storage' | 'warning' | 'reload' | 'tabs' | 'info' | DeviceIcon
   /** The primary button comes last, at the outer edge. A phone shows only that one. */
-  readonly acts: readonly NoticeAct[]
+  readonly acts: readonly NoticeAction[]
 }
 
-const APPEARANCES: { readonly [is in ShownNotice['is']]: Look } = {
+const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
   'no-room': { tone: 'trouble', icon: 'storage', acts: ['save'] },
@@ -120,14 +120,14 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: Look } = {
   opened: { tone: 'plain', icon: 'flag', acts: ['fine', 'use-my-name'] },
 }
 
-const TUTORIAL_ACTIONS: { readonly [step in OwnTabsStep['step']]: Look['acts'] } = {
+const TUTORIAL_ACTIONS: { readonly [step in PracticeGuideStep['step']]: NoticeAppearance['acts'] } = {
   open: ['later', 'another-tab'],
   look: ['later', 'look'],
   close: ['later'],
   done: ['got-it', 'look'],
 }
 
-export function lookOf(notice: ShownNotice): Look {
+export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   const appearance = APPEARANCES[notice.is]
   if (notice.is === 'no-room' && notice.lacks !== 'edits')
     return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
@@ -141,6 +141,6 @@ export function lookOf(notice: ShownNotice): Look {
 }
 
 /** Sets `data-notice` on the root element. The CSS avoids `html:has()`, which would repeatedly search the whole page. */
-export function tellStyles(hasNotice: boolean): void {
+export function setNoticeAttribute(hasNotice: boolean): void {
   document.documentElement.toggleAttribute('data-notice', hasNotice)
 }

@@ -11,7 +11,7 @@ interface Buckets {
 let isAsked = false
 
 /** Asks once per page load, so that a user who declines is not prompted again. */
-export async function keepStored(): Promise<void> {
+export async function requestPersistence(): Promise<void> {
   if (isAsked) return
   isAsked = true
   try {
@@ -25,6 +25,6 @@ export async function keepStored(): Promise<void> {
 }
 
 /** If the page is installed as an app, requests persistent storage on the first click. */
-export function keepWhereInstalled(): void {
-  if (matchMedia('(display-mode: standalone)').matches) addEventListener('click', () => void keepStored(), { once: true })
+export function requestPersistenceIfInstalled(): void {
+  if (matchMedia('(display-mode: standalone)').matches) addEventListener('click', () => void requestPersistence(), { once: true })
 }

@@ -1,6 +1,6 @@
 /** Share links to the same list at the server's other addresses, mainly for other devices, where a localhost link does not work. */
 import { reminder } from '../messages/front.ts'
-import { WORDS } from '../messages/general.ts'
+import { GENERAL } from '../messages/general.ts'
 
 const LOCAL = /^(?:localhost|127\.[\d.]+|\[::1\])$/
 
@@ -16,7 +16,7 @@ export async function phoneLinks(link: string): Promise<readonly string[]> {
  * Links to the same list at this computer's other origins. Browser storage is per origin, so the list may be stored there. Empty if the
  * server runs on another computer. Plain http origins other than localhost are left out, because they store nothing.
  */
-export async function linksHere(link: string): Promise<readonly string[]> {
+export async function linksAtOtherOrigins(link: string): Promise<readonly string[]> {
   const others = (await knownLinks(link)).filter((other) => new URL(other).origin !== new URL(link).origin)
   const stored = others.filter((other) => isLocal(other) || other.startsWith('https:'))
   return stored.toSorted((a, b) => Number(isLocal(b)) - Number(isLocal(a)))
@@ -49,7 +49,7 @@ export async function reminderOf(link: string): Promise<string> {
 
 /** The link as a message, with instructions for the certificate warning if there will be one. */
 export function linkMessage(link: string): string {
-  return willWarn(link) ? `${link}\n${WORDS.pressToOpen}` : link
+  return willWarn(link) ? `${link}\n${GENERAL.pressToOpen}` : link
 }
 
 const isHomeNetwork = (hostname: string): boolean => hostname.endsWith('.local') || /^[\d.]+$|^\[/.test(hostname)

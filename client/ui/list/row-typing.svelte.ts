@@ -1,8 +1,8 @@
 /** Inline editing of rows: holds the text being typed, and turns it into actions. */
-import { Adding } from './adding.ts'
+import { PendingAdds } from './adding.ts'
 import { Drafts } from './drafts.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
-import { followed, hasTyped, joinedTo, resumed, sawIn, type EditedItem, type Editing } from '../rows/editing.ts'
+import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
 import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
@@ -11,14 +11,14 @@ import { clean } from '../../text/clean.ts'
 import type { Item, ItemId, NewItem, Action } from '../../view.ts'
 import { TEXT_MAX } from '../messages/items.ts'
 
-export abstract class RowTyping {
-  readonly calm = new SteadyOrder()
+export abstract class RowEditing {
+  readonly order = new SteadyOrder()
   readonly drafts: Drafts
   readonly rows = new RowStates()
   current = $state.raw<ItemId | null>(null)
-  protected readonly ghost = new Ghost(this.calm)
-  protected readonly adding: Adding
-  protected readonly give: (action: Action) => void
+  protected readonly ghost = new Ghost(this.order)
+  protected readonly adding: PendingAdds
+  protected readonly dispatch: (action: Action) => void
   /** The items in list order, which may differ from display order. */
   protected items: readonly Item[] = []
   #editing = $state.raw<Editing | null>(null)
@@ -30,9 +30,9 @@ export abstract class RowTyping {
   #provisionalFocus: ItemId | null = null
 
   constructor(link: string, dispatch: (action: Action) => void) {
-    this.give = dispatch
+    this.dispatch = dispatch
     this.drafts = new Drafts(keyOf(link), () => this.#edit(null))
-    this.adding = new Adding(this.calm, dispatch)
+    this.adding = new PendingAdds(this.order, dispatch)
   }
 
   /** The displayed items, top to bottom. */
@@ -61,7 +61,7 @@ export abstract class RowTyping {
   }
 
   item(id: ItemId): Item | undefined {
-    return this.calm.shown.find((item) => item.id === id)
+    return this.order.shown.find((item) => item.id === id)
   }
 
   /** Focuses the item's checkbox once its row is rendered. */
@@ -71,7 +71,7 @@ export abstract class RowTyping {
   }
 
   edit(id: ItemId, caret = Infinity): void {
-    this.keep()
+    this.finishEditing()
     const item = this.item(id)
     if (item === undefined) return
     this.current = id
@@ -83,7 +83,7 @@ export abstract class RowTyping {
   }
 
   /** Ends editing and submits the change. An emptied item is deleted. */
-  keep(): void {
+  finishEditing(): void {
     const { editing } = this
     if (editing === null) return
     this.editing = null
@@ -93,7 +93,7 @@ export abstract class RowTyping {
   /** Like `finishEditing`, but does not delete an emptied item, because undo is not available after the list closes. */
   submitBeforeClose(): void {
     if (clean(this.editing?.text ?? '') === '') this.editing = null
-    else this.keep()
+    else this.finishEditing()
   }
 
   /** Opens a draft row, for Enter at the end or start of the text. */
@@ -106,8 +106,8 @@ export abstract class RowTyping {
       this.editing = { ...editing, text: '', from: '', caret: 0 }
       return
     }
-    this.keep()
-    const after = where === 'below' ? editing.id : predecessor(this.calm.shown, editing.id)
+    this.finishEditing()
+    const after = where === 'below' ? editing.id : predecessor(this.order.shown, editing.id)
     this.editing = { what: 'draft', after, text: '', from: '', caret: 0 }
   }
 
@@ -120,12 +120,12 @@ export abstract class RowTyping {
       this.add(editing.after, linesOf(first))
       this.editing = { ...editing, text: rest, from: '', caret: 0 }
     } else if (this.adding.expect(editing.id)) {
-      const saw = sawIn(this.#flush(editing))
+      const saw = editBase(this.#flush(editing))
       const items = [
         { text: clean(first), done: false },
         { text: clean(rest), done: this.item(editing.id)?.done === true },
       ]
-      this.give({ do: 'paste', id: editing.id, ...saw, items, isSplit: true })
+      this.dispatch({ do: 'paste', id: editing.id, ...saw, items, isSplit: true })
       this.editing = { what: 'draft', after: editing.id, text: rest, from: rest, caret: 0, isAdded: true }
     }
   }
@@ -135,7 +135,7 @@ export abstract class RowTyping {
     const { editing } = this
     const item = above === null ? undefined : this.item(above)
     if (editing === null || item === undefined || this.ghost.is(above)) return
-    const { text, caret } = joinedTo(item.text, editing.text)
+    const { text, caret } = joinLines(item.text, editing.text)
     if (text.length > TEXT_MAX || (editing.what === 'draft' && editing.isAdded)) return
     const joined: Editing = { what: 'item', id: item.id, revision: item.revision, from: item.text, text, caret }
     if (editing.what === 'draft') {
@@ -143,9 +143,9 @@ export abstract class RowTyping {
     } else {
       // Refuse if another user changed or deleted this item: the join would discard their change unseen.
       if (this.ghost.is(editing.id) || this.item(editing.id)?.revision !== editing.revision) return
-      const below = sawIn(this.#flush(editing)).was
-      this.calm.expectOwn()
-      this.give({ do: 'join', id: editing.id, below, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
+      const below = editBase(this.#flush(editing)).was
+      this.order.expectOwn()
+      this.dispatch({ do: 'join', id: editing.id, below, to: item.id, revision: item.revision, was: item.text, text: clean(text) })
       this.editing = { ...joined, sent: clean(text) }
     }
     this.current = item.id
@@ -160,23 +160,23 @@ export abstract class RowTyping {
       this.editing = { ...editing, text: '', from: '' }
       return
     }
-    const saw = sawIn(this.#flush(editing))
+    const saw = editBase(this.#flush(editing))
     this.editing = null
-    this.calm.expectOwn()
-    this.give({ do: 'paste', id: editing.id, ...saw, items })
+    this.order.expectOwn()
+    this.dispatch({ do: 'paste', id: editing.id, ...saw, items })
     this.focus(editing.id)
   }
 
   /** Ends editing and focuses the item, for Esc. */
   stop(): void {
     const { editing } = this
-    this.keep()
+    this.finishEditing()
     if (editing?.what === 'item') this.focus(editing.id)
     if (editing?.what !== 'draft') return
     const at = editing.after ?? this.visible[0]?.id ?? null
     this.focus(at)
     // The draft row becomes an item only in a later frame.
-    this.#provisionalFocus = this.adding.isUnderWay ? at : null
+    this.#provisionalFocus = this.adding.isPending ? at : null
   }
 
   /** Submits the typed text without ending the edit, for when the page is hidden and may close. */
@@ -194,7 +194,7 @@ export abstract class RowTyping {
 
   protected add(below: ItemId | null, items: readonly NewItem[], stood: string | null = null): void {
     // The ghost row of a deleted item exists only in this tab, so add after the item above it.
-    const after = below !== null && this.ghost.is(below) ? predecessor(this.calm.latest, below) : below
+    const after = below !== null && this.ghost.is(below) ? predecessor(this.order.latest, below) : below
     this.adding.add(after, items, stood)
   }
 
@@ -202,18 +202,18 @@ export abstract class RowTyping {
     if (this.#isResumed) return
     this.#isResumed = true
     const { row } = this.drafts
-    this.editing = row === null ? null : resumed(row)
+    this.editing = row === null ? null : resumeEdit(row)
     const { editing } = this
-    if (editing?.what === 'item' && !items.some((item) => item.id === editing.id)) this.ghost.of(editing)
+    if (editing?.what === 'item' && !items.some((item) => item.id === editing.id)) this.ghost.restore(editing)
   }
 
   /** Adapts the current edit to `next`, the items that are about to replace the displayed ones. */
   protected follow(next: readonly Item[]): void {
-    if (this.editing !== null) this.editing = followed(this.editing, this.calm.shown, next)
+    if (this.editing !== null) this.editing = rebaseEdit(this.editing, this.order.shown, next)
   }
 
   /** Once a pending add is in the view, moves the draft row below the new item, continues editing in that item, or focuses it. */
-  protected goOnBelow(items: readonly Item[]): void {
+  protected followAddedItem(items: readonly Item[]): void {
     const arrived = this.adding.arrived(items)
     if (arrived === null) return
     const { after, last } = arrived
@@ -225,7 +225,8 @@ export abstract class RowTyping {
       if (own === undefined) this.editing = { ...editing, after: last }
       else this.#continueIn(own, editing.text)
     }
-    if (this.#provisionalFocus !== null && this.editing === null && rowOf(document.activeElement) === this.#provisionalFocus) this.focus(last)
+    if (this.#provisionalFocus !== null && this.editing === null && rowOf(document.activeElement) === this.#provisionalFocus)
+      this.focus(last)
     this.#provisionalFocus = null
   }
 
@@ -242,11 +243,11 @@ export abstract class RowTyping {
     if (editing.what === 'draft') {
       if (text !== '' && !(editing.isAdded && editing.text === editing.from)) this.add(editing.after, linesOf(text))
     } else if (text === '') {
-      this.calm.expectOwn()
-      this.give({ do: 'delete', id: editing.id, was: sawIn(editing).was })
+      this.order.expectOwn()
+      this.dispatch({ do: 'delete', id: editing.id, was: editBase(editing).was })
     } else if (hasTyped(editing)) {
       if (this.ghost.item?.id === editing.id) this.ghost.item = { ...this.ghost.item, text }
-      this.give({ do: 'edit', id: editing.id, ...sawIn(editing), text })
+      this.dispatch({ do: 'edit', id: editing.id, ...editBase(editing), text })
     } else if (this.ghost.is(editing.id)) {
       this.ghost.drop()
     }

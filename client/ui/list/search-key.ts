@@ -69,7 +69,7 @@ const keys = new WeakMap<SearchedItem, string>()
 type SearchedItem = Pick<Item, 'text'>
 
 /** True if the item contains every search term, in any order. `queryKeys`: the search key of each term. */
-export function isFound(item: SearchedItem, queryKeys: readonly string[]): boolean {
+export function matchesSearch(item: SearchedItem, queryKeys: readonly string[]): boolean {
   const key = keyOf(item)
   return queryKeys.every((query) => key.includes(query))
 }
@@ -91,7 +91,7 @@ const UNITS = /(?:\p{Default_Ignorable_Code_Point}*\s)+|[^]\p{M}*/gu
 type Range = readonly [from: number, to: number]
 
 /** The ranges of `text` that match the whole query, or failing that its words. Sorted and non-overlapping. */
-export function placesIn(text: string, queryKey: string): readonly Range[] {
+export function matchRanges(text: string, queryKey: string): readonly Range[] {
   if (queryKey === '') return []
   // Fast path when key and text map one to one. Mapping other texts is a hundred times slower.
   const { key, units } = SIMPLE.test(text) ? { key: text.toUpperCase(), units: null } : keyInUnits(text)

@@ -13,7 +13,7 @@ interface PositionBeforeSearch {
   readonly first: { readonly id: ItemId; readonly top: number } | null
 }
 
-export class Seek {
+export class SearchToggle {
   readonly #controls: Controls
   #from: PositionBeforeSearch | null = null
 
@@ -23,7 +23,7 @@ export class Seek {
 
   open(): void {
     if (this.#controls.search !== null) return document.querySelector<HTMLElement>('[type=search]')?.focus()
-    this.#controls.keep()
+    this.#controls.finishEditing()
     const focus = document.activeElement
     this.#from = { scroll: window.scrollY, focus, row: rowOf(focus), first: firstVisibleRow() }
     this.#controls.search = ''

@@ -1,15 +1,18 @@
 /** UI texts about the cluster and its tabs. */
-import type { BoatLook, ClusterView, Millis, Person, Tab, View } from '../../view.ts'
+import type { TabBadge, ClusterView, Millis, Person, Tab, View } from '../../view.ts'
 import { isAlone } from '../list/offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
-import { named, sentences, when } from './general.ts'
-import { GO_ON, ownedBy } from './recovery.ts'
-import { theirs } from './user-text.ts'
+import { listUsers, sentences, when } from './general.ts'
+import { RECOVERY, ownedBy } from './recovery.ts'
+import { isolate } from './user-text.ts'
 
 export const CLUSTER = textsOf('cluster')
 
 /** The text of the cluster button: the bold part, then the rest. */
-export function fleetWords(cluster: ClusterView, shows: { readonly sending: boolean; readonly choosing: boolean }): readonly [string, string] {
+export function clusterStatusText(
+  cluster: ClusterView,
+  shows: { readonly sending: boolean; readonly choosing: boolean },
+): readonly [string, string] {
   const all = cluster.tabs.length
   if (isAlone(cluster)) return CLUSTER.onlyYou
   if (cluster.mood === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
@@ -21,13 +24,13 @@ export function fleetWords(cluster: ClusterView, shows: { readonly sending: bool
 }
 
 /** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
-export function whoIsInSight({ list, fleet: cluster, goingOn }: View): readonly [string, string] | null {
+export function joinStatusText({ list, fleet: cluster, goingOn }: View): readonly [string, string] | null {
   if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyOutOfReach : CLUSTER.nobodyInSight
-  if (goingOn?.isUnderWay === true) return [GO_ON.under, '']
+  if (goingOn?.isUnderWay === true) return [RECOVERY.under, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null
   const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
   const people = new Set(others.map((person) => person.id)).size
-  return people === 0 ? ['', ''] : CLUSTER.areHere(named(others), people)
+  return people === 0 ? ['', ''] : CLUSTER.areHere(listUsers(others), people)
 }
 
 /** Counts only voters, to match the notice shown at the same time. */
@@ -38,7 +41,7 @@ function voterCountText({ tabs }: ClusterView): readonly [string, string] {
 }
 
 /** Describes this tab's role and term and the leader, for the cluster button's description and the panel's first line. */
-export function fleetAtHelm(cluster: ClusterView): string {
+export function leadershipText(cluster: ClusterView): string {
   return sentences(roleAndLeaderText(cluster), cluster.rests === true && cluster.leader !== null ? CLUSTER.rests : '')
 }
 
@@ -56,8 +59,8 @@ function roleAndLeaderText(cluster: ClusterView): string {
 }
 
 /** A user's name with the tab's number, if it has one: "Ana 2" is Ana's second tab. */
-export function numbered({ name }: Person, boat: BoatLook | undefined): string {
-  return boat?.number ? `${theirs(name)} ${boat.number}` : theirs(name)
+export function numbered({ name }: Person, boat: TabBadge | undefined): string {
+  return boat?.number ? `${isolate(name)} ${boat.number}` : isolate(name)
 }
 
 export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner' {
@@ -65,7 +68,7 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
 }
 
 /** A tab's role and connection state, for its row in the cluster table. */
-export function standingOf(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
+export function tabStatusText(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
   if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.outOfTouch : CLUSTER.lastHere(when(tab.lastHere, now))
   return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }

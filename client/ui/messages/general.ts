@@ -3,9 +3,9 @@ import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Texts } from '../../i18n/en.ts'
 import { characters } from '../../text/graphemes.ts'
 import type { ListView, Millis, Person } from '../../view.ts'
-import { theirs } from './user-text.ts'
+import { isolate } from './user-text.ts'
 
-export const WORDS = textsOf('general')
+export const GENERAL = textsOf('general')
 const FORMAT = textsOf('format')
 const COUNTED = textsOf('counted')
 const PEOPLE = textsOf('people')
@@ -21,7 +21,7 @@ export function count(n: number, what: keyof Texts['counted']): string {
 }
 
 /** Lists users by name, each once: "Ben", "Ben and Chi", "Ben, Chi and Dov". A long list is cut to "Ben, Chi, Dov and 27 others". */
-export function named(people: readonly Person[], last: 'and' | 'or' = 'and'): string {
+export function listUsers(people: readonly Person[], last: 'and' | 'or' = 'and'): string {
   const names = [...new Map(people.map((person) => [person.id, nameOf(person)])).values()]
   return FORMAT.list(
     names.length > NAMES_MAX ? [...names.slice(0, NAMES_OF_MANY), PEOPLE.others(names.length - NAMES_OF_MANY)] : names,
@@ -30,45 +30,45 @@ export function named(people: readonly Person[], last: 'and' | 'or' = 'and'): st
 }
 
 /** Joins distinct names: "Ben’s phone", "Ben’s phone and Chi’s tablet". */
-export function listed(names: readonly string[], last: 'and' | 'or' = 'and'): string {
+export function listNames(names: readonly string[], last: 'and' | 'or' = 'and'): string {
   return FORMAT.list([...new Set(names)], last)
 }
 
 /** A user's name for use in a sentence: "Ben", or "Benさん" in Japanese. */
 export function nameOf({ name }: Pick<Person, 'name'>): string {
-  return PEOPLE.called(theirs(name))
+  return PEOPLE.called(isolate(name))
 }
 
 /** The user's name, or the text "Somebody" for an unknown user. */
-export function whoWas(by: Person | null): string {
-  return by === null ? WORDS.somebody : nameOf(by)
+export function authorName(by: Person | null): string {
+  return by === null ? GENERAL.somebody : nameOf(by)
 }
 
 export function sentences(...all: readonly string[]): string {
-  return all.filter((sentence) => sentence !== '').join(WORDS.space)
+  return all.filter((sentence) => sentence !== '').join(GENERAL.space)
 }
 
 export function youAre(me: Person): string {
-  return PEOPLE.youAre(theirs(me.name))
+  return PEOPLE.youAre(isolate(me.name))
 }
 
 /** The share dialog's title and its screen reader label. */
-export function shareWords(list: string): { readonly title: string; readonly label: string } {
-  return { title: PEOPLE.shareTitle(theirs(list)), label: PEOPLE.shareLabel(theirs(list)) }
+export function shareTitles(list: string): { readonly title: string; readonly label: string } {
+  return { title: PEOPLE.shareTitle(isolate(list)), label: PEOPLE.shareLabel(isolate(list)) }
 }
 
 /** Shown instead of the item counts while the list is being copied from a peer. */
-export function copying({ from }: Extract<ListView, { at: 'copying' }>): string {
+export function copyingText({ from }: Extract<ListView, { at: 'copying' }>): string {
   return PEOPLE.copyingFrom(nameOf(from))
 }
 
 /** Says whose copy is displayed, for a tab that has none of its own. */
-export function othersCopy({ from, asOf }: Extract<ListView, { at: 'reading' }>, now: Millis = Date.now()): string {
+export function othersCopyText({ from, asOf }: Extract<ListView, { at: 'reading' }>, now: Millis = Date.now()): string {
   return PEOPLE.copyOf(nameOf(from), when(asOf, now))
 }
 
 /** The message for a name that is too long. `max`: the limit in UTF-16 units. */
-export function nameIsFull(max: number): string {
+export function nameTooLongText(max: number): string {
   return PEOPLE.nameIsFull(max)
 }
 

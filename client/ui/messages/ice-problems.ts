@@ -4,7 +4,7 @@ import type { IceProblem } from '../../view.ts'
 
 const ICE_PROBLEMS = textsOf('obstacles')
 
-export function obstacleWords(problem: IceProblem): string {
+export function iceProblemText(problem: IceProblem): string {
   switch (problem.is) {
     case 'off':
     case 'hidden':

@@ -1,11 +1,11 @@
 /** UI texts for import and export. */
-import type { Unread } from '../../import/file-text.ts'
+import type { ImportFailure } from '../../import/file-text.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
-import { count, listed, WORDS } from './general.ts'
+import { count, listNames, GENERAL } from './general.ts'
 import { ITEMS_MAX } from './items.ts'
-import { theirs } from './user-text.ts'
+import { isolate } from './user-text.ts'
 
-export const IN_AND_OUT = textsOf('inAndOut')
+export const IMPORT_EXPORT = textsOf('inAndOut')
 /** Export formats: the name of each and what it is good for. */
 export const COPIES = textsOf('copies')
 const FAILURES = textsOf('unread')
@@ -13,10 +13,10 @@ const FAILURES = textsOf('unread')
 export const EVERYTHING = textsOf('everything')
 
 /** Explains why an import failed. `nothing`: the source has no text that could become an item. */
-export function unreadWords(why: Unread | 'nothing'): string {
+export function importFailureText(why: ImportFailure | 'nothing'): string {
   switch (why) {
     case 'nothing':
-      return IN_AND_OUT.nothing
+      return IMPORT_EXPORT.nothing
     case 'too-large':
     case 'workbook':
     case 'unreadable':
@@ -35,24 +35,24 @@ export function unreadWords(why: Unread | 'nothing'): string {
   }
 }
 
-export function linesWords(lines: number): string {
+export function lineCountText(lines: number): string {
   return count(lines, 'line')
 }
 
-export function copiedWords(items: number): string {
-  return IN_AND_OUT.copied(items)
+export function copiedText(items: number): string {
+  return IMPORT_EXPORT.copied(items)
 }
 
-export function addWords(items: number): string {
-  return items === 0 ? WORDS.add : IN_AND_OUT.addItems(items)
+export function addItemsLabel(items: number): string {
+  return items === 0 ? GENERAL.add : IMPORT_EXPORT.addItems(items)
 }
 
 /** `over`: how many items do not fit. */
-export function noRoomWords(over: number): string {
-  return IN_AND_OUT.noRoom(ITEMS_MAX, over)
+export function tooManyItemsText(over: number): string {
+  return IMPORT_EXPORT.noRoom(ITEMS_MAX, over)
 }
 
 /** Names the lists that could not be exported. Empty if there are none. */
 export function notInCopy(lists: readonly { readonly name: string }[]): string {
-  return lists.length === 0 ? '' : EVERYTHING.notIn(listed(lists.map(({ name }) => theirs(name))))
+  return lists.length === 0 ? '' : EVERYTHING.notIn(listNames(lists.map(({ name }) => isolate(name))))
 }

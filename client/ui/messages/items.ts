@@ -2,9 +2,9 @@
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { charactersFrom } from '../../text/graphemes.ts'
 import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
-import { nameOf, sentences, short, whoWas } from './general.ts'
-import { gaveBack, TAKING } from './taking.ts'
-import { theirs } from './user-text.ts'
+import { nameOf, sentences, short, authorName } from './general.ts'
+import { releasedText, TAKING } from './taking.ts'
+import { isolate } from './user-text.ts'
 
 export const TEXT_MAX = 2_000
 
@@ -17,19 +17,19 @@ const FORMAT = textsOf('format')
 const TOASTS = textsOf('toasts')
 
 /** The label of the commit progress ring around a checkbox. */
-export function pendingWords({ storedIn, of }: Stored): string {
+export function pendingText({ storedIn, of }: Stored): string {
   return ITEM.pendingBrief(storedIn, of)
 }
 
 /** The status line in an item's menu. `storedAt`: how many tabs store its latest agreed change, if known. */
-export function standingWords({ standing }: Item, storedAt: Stored | null): string {
+export function itemStatusText({ standing }: Item, storedAt: Stored | null): string {
   if (standing.is === 'pending') return ITEM.pending(standing.storedIn, standing.of)
   if (standing.is === 'refused') return ITEM.refused
   return storedAt === null ? ITEM.agreed : ITEM.agreedIn(storedAt.storedIn, storedAt.of)
 }
 
 /** Says who else is editing an item. `too`: this user is editing it as well. */
-export function isTyping({ by, me }: Typist, too: boolean): string {
+export function typingText({ by, me }: Typist, too: boolean): string {
   if (me) return ITEM.youType
   return too ? ITEM.isTypingToo(nameOf(by)) : ITEM.isTyping(nameOf(by))
 }
@@ -43,7 +43,7 @@ export function tooLong(text: string): string {
 }
 
 /** Explains why an edit was refused. `text`: the item's text. */
-export function refusalWords(why: EditRefusal, by: Person | null, text = ''): string {
+export function refusalText(why: EditRefusal, by: Person | null, text = ''): string {
   switch (why) {
     case 'deleted':
       return by === null ? ITEM.wasDeleted : ITEM.theyDeleted(nameOf(by))
@@ -58,12 +58,12 @@ export function refusalWords(why: EditRefusal, by: Person | null, text = ''): st
   }
 }
 
-export function toastWords(toast: Toast): string {
+export function toastText(toast: Toast): string {
   switch (toast.is) {
     case 'deleted':
-      return TOASTS.deleted(theirs(short(toast.text)))
+      return TOASTS.deleted(isolate(short(toast.text)))
     case 'brought-back':
-      return TOASTS.broughtBack(theirs(short(toast.text)))
+      return TOASTS.broughtBack(isolate(short(toast.text)))
     case 'deleted-done':
       return TOASTS.deletedDone(toast.count)
     case 'unticked':
@@ -71,15 +71,15 @@ export function toastWords(toast: Toast): string {
     case 'added':
       return TOASTS.added(toast.count)
     case 'taken':
-      return TAKING.takenNow(theirs(short(toast.text)))
+      return TAKING.takenNow(isolate(short(toast.text)))
     case 'given-back':
-      return gaveBack(toast.by, toast.text)
+      return releasedText(toast.by, toast.text)
     case 'renamed':
-      return TOASTS.renamed(whoWas(toast.by), theirs(short(toast.mine)))
+      return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
     case 'in-touch-again':
       return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
     case 'left-alone': {
-      const texts = toast.texts.map((text) => TOASTS.quoted(theirs(short(text))))
+      const texts = toast.texts.map((text) => TOASTS.quoted(isolate(short(text))))
       return TOASTS.leftAlone(toast.count, toast.count > texts.length ? `${texts.join(' ')} …` : FORMAT.list(texts, 'and'))
     }
     case 'unsure':

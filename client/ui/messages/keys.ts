@@ -11,12 +11,12 @@ const KEYS = textsOf('keys')
 const MAC_CAPS: { readonly [key: string]: string } = { Ctrl: '⌘', Alt: '⌥', Shift: '⇧' }
 
 /** A key's label: the Mac symbol or the localized name. */
-export function capOf(key: string, mac: boolean): string {
+export function keyLabel(key: string, mac: boolean): string {
   const caps: { readonly [key: string]: string } = KEYS.caps
   return (mac ? MAC_CAPS[key] : undefined) ?? caps[key] ?? key
 }
 
-export function keyWords(): readonly ShortcutGroup[] {
+export function shortcutGroups(): readonly ShortcutGroup[] {
   return [
     {
       title: KEYS.item,

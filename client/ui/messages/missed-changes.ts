@@ -1,25 +1,25 @@
 /** UI texts about other users' changes since this user last saw the list. */
 import { textsOf } from '../../i18n/language.svelte.ts'
-import type { Did, ActivityEntry, Millis, Person } from '../../view.ts'
-import { named, nameOf, since, whoWas } from './general.ts'
+import type { Contribution, ActivityEntry, Millis, Person } from '../../view.ts'
+import { listUsers, nameOf, since, authorName } from './general.ts'
 
 const EVENT_TEXTS = textsOf('deeds')
 /** The most phrases such as "added 3" that fit in the summary line. */
 const PARTS_MAX = 3
 
 /** "Ben added this" */
-export function didThis({ by, did }: ActivityEntry): string {
-  return EVENT_TEXTS.didThis(whoWas(by), did)
+export function changeText({ by, did }: ActivityEntry): string {
+  return EVENT_TEXTS.didThis(authorName(by), did)
 }
 
 /** "Added by Ben, changed by you". Null if no other user is known to have contributed. */
-export function madeBy(parts: readonly Did[], me: Person): string | null {
+export function madeBy(parts: readonly Contribution[], me: Person): string | null {
   if (parts.every(({ by }) => by.id === me.id)) return null
   return EVENT_TEXTS.madeBy(parts.map(({ by, did }) => ({ did, who: by.id === me.id ? null : nameOf(by) })))
 }
 
 /** "Since yesterday: Ben added 3 and finished 2", or "Since Monday: 17 changes by Ben and Chi" */
-export function sumUp(changes: readonly ActivityEntry[], from: Millis, now: Millis): string {
+export function summarizeChanges(changes: readonly ActivityEntry[], from: Millis, now: Millis): string {
   const people = new Map<
     string | null,
     { readonly by: Person | null; readonly did: Map<ActivityEntry['did'], Set<string | null | number>> }
@@ -31,7 +31,7 @@ export function sumUp(changes: readonly ActivityEntry[], from: Millis, now: Mill
   }
   const each = [...people.values()]
   if (each.reduce((parts, { did }) => parts + did.size, 0) > PARTS_MAX)
-    return EVENT_TEXTS.changes(since(from, now), changes.length, named(each.flatMap(({ by }) => by ?? [])))
+    return EVENT_TEXTS.changes(since(from, now), changes.length, listUsers(each.flatMap(({ by }) => by ?? [])))
   return EVENT_TEXTS.sum(
     since(from, now),
     each.map(({ by, did }) => ({

@@ -1,13 +1,13 @@
 /** The text of each notice. */
-import type { GoingOnNotice, Millis, Notice, Person } from '../../view.ts'
+import type { RecoveryNotice, Millis, Notice, Person } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { isKnown } from '../list/offline-status.ts'
-import { listed, named, nameOf, sentences, WORDS } from './general.ts'
-import { awayWords, backWords, nameOfDevice, newcomerWords } from './recovery.ts'
-import { obstacleWords } from './ice-problems.ts'
-import { theirs } from './user-text.ts'
+import { listNames, listUsers, nameOf, sentences, GENERAL } from './general.ts'
+import { awayTexts, deviceBackTexts, nameOfDevice, newcomerTexts } from './recovery.ts'
+import { iceProblemText } from './ice-problems.ts'
+import { isolate } from './user-text.ts'
 
-type ShownNotice = Notice | GoingOnNotice
+type ShownNotice = Notice | RecoveryNotice
 type NoticeFormatters = {
   readonly [is in ShownNotice['is']]: (notice: Extract<ShownNotice, { is: is }>, now: Millis) => readonly [string, string]
 }
@@ -26,14 +26,14 @@ const NOTICES: NoticeFormatters = {
     return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), kept === null ? TEXTS.held : TEXTS.keptUntil(kept)]
   },
   'read-along': ({ missing, needed }) => [TEXTS.readAlong, TEXTS.toWrite(whom(missing, needed))],
-  newcomer: ({ missing }) => newcomerWords(missing),
-  'go-on': ({ missing, kept }, now) => awayWords(missing, kept, now),
-  back: ({ back, device, conflicts }) => backWords(back, device, conflicts),
+  newcomer: ({ missing }) => newcomerTexts(missing),
+  'go-on': ({ missing, kept }, now) => awayTexts(missing, kept, now),
+  back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
   apart: ({ unstored, obstacle }) => [
-    WORDS.apart,
-    sentences(obstacle === undefined ? TEXTS.theLongWay : obstacleWords(obstacle), whereEditsAre(unstored)),
+    GENERAL.apart,
+    sentences(obstacle === undefined ? TEXTS.theLongWay : iceProblemText(obstacle), whereEditsAre(unstored)),
   ],
-  'no-links': ({ unstored }) => [WORDS.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
+  'no-links': ({ unstored }) => [GENERAL.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
   guest: () => TEXTS.guest,
   'no-storage': () => TEXTS.noStorage,
   'private-window': () => TEXTS.privateWindow,
@@ -46,7 +46,7 @@ const NOTICES: NoticeFormatters = {
   },
   twin: () => TEXTS.twin,
   opened: ({ me, by }) => {
-    const [youAreOnIt, calledSo] = TEXTS.opened(theirs(me.name))
+    const [youAreOnIt, calledSo] = TEXTS.opened(isolate(me.name))
     return [by === null ? youAreOnIt : TEXTS.isHereToo(nameOf(by)), calledSo]
   },
 }
@@ -57,13 +57,13 @@ const whereEditsAre = (isOnlyHeld = false): string => (isOnlyHeld ? TEXTS.held :
  * Names the members being waited for: "Ben", "Ben and Chi", "Ben, Chi or Dov", "two tabs of Ben, Chi and Dov". `names`: the label for each.
  */
 function whom(people: readonly Person[], needed: number, names = people.map(nameOf)): string {
-  if (needed >= people.length) return listed(names)
-  if (new Set(people.map(({ id }) => id)).size === 1) return named(people)
-  return needed === 1 ? listed(names, 'or') : TEXTS.tabsOf(needed, named(people))
+  if (needed >= people.length) return listNames(names)
+  if (new Set(people.map(({ id }) => id)).size === 1) return listUsers(people)
+  return needed === 1 ? listNames(names, 'or') : TEXTS.tabsOf(needed, listUsers(people))
 }
 
 /** A notice's bold heading and its body. */
-export function noticeWords(notice: ShownNotice, now: Millis): readonly [string, string] {
+export function noticeTexts(notice: ShownNotice, now: Millis): readonly [string, string] {
   // The table has an entry for each kind of notice, but TypeScript cannot correlate the key with the argument.
   return (NOTICES[notice.is] as (notice: ShownNotice, now: Millis) => readonly [string, string])(notice, now)
 }

@@ -1,11 +1,11 @@
 /** UI texts about missing devices, forcing a new cluster without them, and reconciling when they return. */
 import type { DeviceBack, ShownConflict, Offer, OwnCopy, Millis, Person, Tab } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
-import { listed, nameOf, sentences, since, when, WORDS } from './general.ts'
+import { listNames, nameOf, sentences, since, when, GENERAL } from './general.ts'
 import { TAKING } from './taking.ts'
-import { theirs } from './user-text.ts'
+import { isolate } from './user-text.ts'
 
-export const GO_ON = textsOf('goingOn')
+export const RECOVERY = textsOf('goingOn')
 const MISSING = textsOf('missing')
 const BACK = textsOf('back')
 const OTHER_COPY = textsOf('otherCopy')
@@ -28,7 +28,7 @@ export function ownedBy(person: Person, device: string | null): string {
 
 /** "Ben’s phone, Chi’s tablet and Dov", or "the others" if the missing members are unknown. */
 function whoIsMissing(missing: readonly Tab[]): string {
-  return missing.length === 0 ? MISSING.others : listed(missing.map(nameOfDevice))
+  return missing.length === 0 ? MISSING.others : listNames(missing.map(nameOfDevice))
 }
 
 /** The count for choosing a plural form. Unknown members are treated as several. */
@@ -41,12 +41,12 @@ function isSingleDevice([first, ...more]: readonly Tab[]): boolean {
   return first !== undefined && more.length === 0 && (first.mine || first.device !== null)
 }
 
-export function goOnLabel(missing: readonly Tab[]): string {
+export function forceClusterLabel(missing: readonly Tab[]): string {
   return MISSING.goOn(isSingleDevice(missing))
 }
 
 /** The title and text of the dialog that confirms forcing a new cluster. */
-export function goOnQuestion({ missing }: Offer): readonly [string, string] {
+export function forceClusterQuestion({ missing }: Offer): readonly [string, string] {
   const [first] = missing
   const device = first !== undefined && isSingleDevice(missing) ? (first.mine ? 'tab' : first.device) : null
   return [MISSING.question(whoIsMissing(missing)), MISSING.consequence(device)]
@@ -59,7 +59,7 @@ function lastHere(missing: readonly Tab[]): Millis | null {
 }
 
 /** The notice that offers to force a new cluster. It appears unprompted after a day, or when a user is waiting. */
-export function awayWords(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
+export function awayTexts(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
@@ -69,12 +69,12 @@ export function awayWords(missing: readonly Tab[], pendingEdits: number, now: Mi
 }
 
 /** The notice for a new member that has no copy of the list yet. */
-export function newcomerWords(missing: readonly Tab[]): readonly [string, string] {
+export function newcomerTexts(missing: readonly Tab[]): readonly [string, string] {
   return [NOTICES.readAlong, MISSING.toWrite(whoIsMissing(missing), isSingleDevice(missing))]
 }
 
 /** The texts of the cluster panel's card about missing devices. */
-export function missingWords(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
+export function missingTexts(missing: readonly Tab[], pendingEdits: number, now: Millis): readonly [string, string] {
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
@@ -84,15 +84,15 @@ export function missingWords(missing: readonly Tab[], pendingEdits: number, now:
 }
 
 /** The line below the title while nothing can be committed. `away`: the other users, if this tab is offline. */
-export function ownCopy(copy: OwnCopy | null, away: readonly Person[] | null, now: Millis): string | null {
+export function ownCopyText(copy: OwnCopy | null, away: readonly Person[] | null, now: Millis): string | null {
   const asOf = copy?.asOf ?? null
   const own = asOf === null ? null : MISSING.yourCopy(when(asOf, now))
   if (away === null) return own
-  return own === null ? outOfStep(away) : sentences(`${own}${WORDS.stop}`, outOfStep(away, SHORT_NAMES_MAX))
+  return own === null ? newerChangesText(away) : sentences(`${own}${GENERAL.stop}`, newerChangesText(away, SHORT_NAMES_MAX))
 }
 
 /** Warns that these users, who are not online when this browser is, may have newer changes. */
-export function outOfStep(away: readonly Person[], max = NAMES_MAX): string {
+export function newerChangesText(away: readonly Person[], max = NAMES_MAX): string {
   return MISSING.outOfStep(whomItWaitsFor(away, max), away.length)
 }
 
@@ -104,11 +104,11 @@ export function waitsFor(away: readonly Person[], edits?: number): string {
 
 function whomItWaitsFor(away: readonly Person[], max = NAMES_MAX): string {
   const letters = away.reduce((sum, { name }) => sum + name.length, 0)
-  return away.length === 0 || away.length > 2 || letters > max ? MISSING.others : listed(away.map(nameOf))
+  return away.length === 0 || away.length > 2 || letters > max ? MISSING.others : listNames(away.map(nameOf))
 }
 
 /** The notice after reconciliation. `device`: the type of device that returned. `conflicts`: how many of its changes conflict. */
-export function backWords({ who, me, changes }: DeviceBack, device: string | null, conflicts: number): readonly [string, string] {
+export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string | null, conflicts: number): readonly [string, string] {
   const conflictSummary = conflicts === 0 ? '' : BACK.met(conflicts)
   if (me) return [BACK.wentOn(device), sentences(BACK.isOnTheList, conflictSummary)]
   return [
@@ -121,14 +121,14 @@ export function backWords({ who, me, changes }: DeviceBack, device: string | nul
  * Describes the version that lost a conflict, and labels the button that restores it. Another user's take has no button, since a user can
  * only take items for themselves.
  */
-export function conflictWords(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
+export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
   switch (conflict.is) {
     case 'name':
     case 'text':
-      return [isOwn ? BACK.had(device, theirs(conflict.had)) : OTHER_COPY.had(theirs(conflict.had)), GO_ON.useThat]
+      return [isOwn ? BACK.had(device, isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), RECOVERY.useThat]
     case 'done':
-      return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), GO_ON.useThat]
+      return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), RECOVERY.useThat]
     case 'place':
       return [isOwn ? BACK.hadElsewhere(device) : OTHER_COPY.hadElsewhere, BACK.moveIt]
     case 'taken':
@@ -137,6 +137,6 @@ export function conflictWords(conflict: ShownConflict, device: string | null): r
     case 'deleted':
       return [isOwn ? BACK.youDeleted : OTHER_COPY.deleted, BACK.deleteIt]
     case 'gone':
-      return [isOwn ? BACK.somebodyDeleted(theirs(conflict.had)) : OTHER_COPY.had(theirs(conflict.had)), WORDS.addAgain]
+      return [isOwn ? BACK.somebodyDeleted(isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), GENERAL.addAgain]
   }
 }

@@ -10,12 +10,12 @@ export interface Piece {
   readonly isTheirs: boolean
 }
 
-export function theirs(words: string): string {
-  return `${ISOLATE_START}${unmarked(words)}${ISOLATE_END}`
+export function isolate(words: string): string {
+  return `${ISOLATE_START}${withoutIsolates(words)}${ISOLATE_END}`
 }
 
 /** Removes the isolates, for screen reader announcements. */
-export function unmarked(sentence: string): string {
+export function withoutIsolates(sentence: string): string {
   return sentence.replace(MARKS, '')
 }
 

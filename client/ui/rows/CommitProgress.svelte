@@ -3,9 +3,9 @@
    * A ring around an item's checkbox that shows replication progress. After 150 ms it draws one arc per voter, filled for each that has
    * stored the edit. After a slow commit, it turns green and disappears. An agreed item has no ring.
    */
-  import { past } from '../components/delayed.svelte.ts'
+  import { deadlinePassed } from '../components/delayed.svelte.ts'
   import type { Millis, ItemStatus } from '../../view.ts'
-  import { pendingWords } from '../messages/items.ts'
+  import { pendingText } from '../messages/items.ts'
 
   let { standing, id }: { standing: ItemStatus; id: string } = $props()
 
@@ -16,7 +16,7 @@
   const RING_PATH = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
   const GAP = 4
 
-  const showsRing = past(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
+  const showsRing = deadlinePassed(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
   let since: Millis | null = null
   let isClosed = $state(false)
   $effect(() => {
@@ -48,7 +48,7 @@
 </script>
 
 {#if standing.is === 'pending' && showsRing.on}
-  <span class="standing" {id} role="img" aria-label={pendingWords(standing)}>
+  <span class="standing" {id} role="img" aria-label={pendingText(standing)}>
     <svg viewBox="0 0 32 32" aria-hidden="true">
       {#each arcs as arc, i (i)}
         <path class={arc.have ? 'have' : 'need'} d={RING_PATH} pathLength="100" stroke-dasharray={arc.dashes} />

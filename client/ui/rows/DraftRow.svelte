@@ -2,7 +2,7 @@
   /** A new row that is not an item yet. Enter opens it next to the current row, and it becomes an item when submitted. */
   import type { Controls, Editing } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { TEXT_MAX, tooLong } from '../messages/items.ts'
 
   let { controls, editing }: { controls: Controls; editing: Editing } = $props()
@@ -10,7 +10,7 @@
 
 <div role="listitem" class="draft" data-draft>
   <span class="check" aria-hidden="true"><i></i></span>
-  <div class="text"><Editor {controls} {editing} label={WORDS.addAnItemHere} /></div>
+  <div class="text"><Editor {controls} {editing} label={GENERAL.addAnItemHere} /></div>
   {#if editing.text.length > TEXT_MAX}<span class="why" role="status">{tooLong(editing.text)}</span>{/if}
 </div>
 

@@ -2,12 +2,12 @@
   /** The inline editor for a row's text. An invisible copy of the text sizes the textarea. */
   import { untrack } from 'svelte'
   import type { Controls, Editing } from '../list/controls.svelte.ts'
-  import { whileTyping } from '../list/keys.ts'
-  import { listen } from './line-breaks.ts'
+  import { typingShortcut } from '../list/keys.ts'
+  import { handleInput } from './line-breaks.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { showCaret } from './caret.ts'
-  import { samePlace } from './map-caret.ts'
-  import { takePaste } from '../browser/paste.ts'
+  import { mapCaret } from './map-caret.ts'
+  import { handlePaste } from '../browser/paste.ts'
   import { itemsOf } from '../../text/pasted.ts'
 
   interface Props {
@@ -43,7 +43,7 @@
   }
 
   const attachInput = (field: HTMLTextAreaElement) =>
-    listen(field, {
+    handleInput(field, {
       text: () => controls.editing?.text ?? '',
       typed: (text) => controls.typed(text),
       enter: (at) => {
@@ -61,7 +61,7 @@
       const now = controls.editing
       const item = now?.what === 'item' ? controls.item(now.id) : undefined
       if (item === undefined || document.activeElement !== field) return
-      controls.action({ do: 'caret', at: { item: item.id, at: samePlace(field.value, item.text, field.selectionStart) } })
+      controls.action({ do: 'caret', at: { item: item.id, at: mapCaret(field.value, item.text, field.selectionStart) } })
     }
     for (const type of ['selectionchange', 'input']) document.addEventListener(type, publish, { signal: controller.signal })
     return () => {
@@ -78,7 +78,7 @@
       const { text, caret } = editing
       if (field.value === text) return
       const isDraft = untrack(() => controls.editing?.what === 'draft')
-      const at = isDraft ? Math.min(caret, text.length) : samePlace(field.value, text, field.selectionStart)
+      const at = isDraft ? Math.min(caret, text.length) : mapCaret(field.value, text, field.selectionStart)
       field.value = text
       field.setSelectionRange(at, at)
     })
@@ -87,11 +87,11 @@
   /** Tracks IME composition, during which this row must not move in the DOM. Other rows move around it. */
   function watchComposition(field: HTMLTextAreaElement): () => void {
     const controller = new AbortController()
-    field.addEventListener('compositionstart', () => (controls.calm.composing = true), { signal: controller.signal })
-    field.addEventListener('compositionend', () => (controls.calm.composing = false), { signal: controller.signal })
+    field.addEventListener('compositionstart', () => (controls.order.composing = true), { signal: controller.signal })
+    field.addEventListener('compositionend', () => (controls.order.composing = false), { signal: controller.signal })
     return () => {
       controller.abort()
-      controls.calm.composing = false
+      controls.order.composing = false
     }
   }
 
@@ -124,7 +124,7 @@
       empty: value === '',
       typed: value !== editing.from,
     }
-    const shortcut = whileTyping(event, caret, isMac)
+    const shortcut = typingShortcut(event, caret, isMac)
     if (shortcut === null) return
     event.preventDefault()
     event.stopPropagation()
@@ -161,7 +161,7 @@
       editing.what === 'draft' && to === 'up' ? here : here === null ? (controls.visible[0]?.id ?? null) : controls.neighbour(here, to)
     if (neighbour !== null) return controls.edit(neighbour, to === 'up' && column === 0 ? Infinity : column)
     if (to === 'down') {
-      controls.keep()
+      controls.finishEditing()
       controls.focus(null)
     }
   }
@@ -182,7 +182,7 @@
 
   function leaveEmpty(id: string | null): void {
     const to = above(id)
-    if (id === null) controls.keep()
+    if (id === null) controls.finishEditing()
     else controls.delete(id)
     if (to !== null) controls.edit(to)
   }
@@ -192,7 +192,7 @@
     if (controls.rearranging !== null || document.activeElement === event.currentTarget) return
     // Closing an empty draft row shifts the rows below it. Wait until the pointer is released, or the click would be lost.
     const left = editing
-    controls.calm.afterPress(() => controls.isTyping(left) && controls.keep())
+    controls.order.afterPress(() => controls.isTyping(left) && controls.finishEditing())
   }
 </script>
 
@@ -209,7 +209,7 @@
     autocomplete="off"
     value={editing.text}
     {onkeydown}
-    onpaste={(event) => takePaste(event, (items) => controls.pasteItems(items))}
+    onpaste={(event) => handlePaste(event, (items) => controls.pasteItems(items))}
     {onblur}
     {@attach attachInput}
     {@attach watchComposition}

@@ -5,8 +5,8 @@
   import Icon from '../components/Icon.svelte'
   import Said from '../components/UserText.svelte'
   import type { Holder, Item } from '../../view.ts'
-  import { whoWas } from '../messages/general.ts'
-  import { hasThis, TAKING } from '../messages/taking.ts'
+  import { authorName } from '../messages/general.ts'
+  import { holderText, TAKING } from '../messages/taking.ts'
 
   interface Props {
     item: Item
@@ -33,15 +33,15 @@
       tabindex="-1"
       translate="no"
       aria-label={TAKING.giveBackOf(item.text)}
-      data-name={whoWas(holder.by)}
+      data-name={authorName(holder.by)}
       onclick={() => controls.take(item.id)}><i>{@render flag()}</i></button
     >
   {:else}
-    <span class="held" data-held data-name={whoWas(holder.by)}><i>{@render flag()}</i></span>
+    <span class="held" data-held data-name={authorName(holder.by)}><i>{@render flag()}</i></span>
   {/if}
 {/if}
 <span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}"
-  ><span><Said words={hasThis(holder)} /></span></span
+  ><span><Said words={holderText(holder)} /></span></span
 >
 
 <style>

@@ -3,7 +3,7 @@
   import type { Controls } from '../list/controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
   import type { Item } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { ITEM } from '../messages/items.ts'
   import { TAKING } from '../messages/taking.ts'
 
@@ -12,7 +12,7 @@
   /** Keep the focus in the field, or the keyboard would close. */
   const keepFocus = (event: Event) => event.preventDefault()
 
-  let tick = $derived(item.done ? WORDS.untick : WORDS.tick)
+  let tick = $derived(item.done ? GENERAL.untick : GENERAL.tick)
   let isMine = $derived(item.holder?.me === true)
 </script>
 
@@ -42,16 +42,16 @@
       <Icon name="hand" size={22} /><span translate="yes">{isMine ? TAKING.giveBack : TAKING.takeIt}</span>
     </button>
   {/if}
-  <button type="button" aria-label={WORDS.moveUp} onclick={() => controls.step(item.id, 'up')}>
-    <Icon name="up" size={22} /><span translate="yes">{WORDS.moveUp}</span>
+  <button type="button" aria-label={GENERAL.moveUp} onclick={() => controls.step(item.id, 'up')}>
+    <Icon name="up" size={22} /><span translate="yes">{GENERAL.moveUp}</span>
   </button>
-  <button type="button" aria-label={WORDS.moveDown} onclick={() => controls.step(item.id, 'down')}>
-    <Icon name="down" size={22} /><span translate="yes">{WORDS.moveDown}</span>
+  <button type="button" aria-label={GENERAL.moveDown} onclick={() => controls.step(item.id, 'down')}>
+    <Icon name="down" size={22} /><span translate="yes">{GENERAL.moveDown}</span>
   </button>
   <button type="button" aria-label={ITEM.delete(item.text)} onclick={() => controls.delete(item.id)}>
-    <Icon name="delete" size={22} /><span translate="yes">{WORDS.delete}</span>
+    <Icon name="delete" size={22} /><span translate="yes">{GENERAL.delete}</span>
   </button>
-  <button type="button" translate="yes" class="fin" onclick={() => controls.keep()}>{WORDS.ok}</button>
+  <button type="button" translate="yes" class="fin" onclick={() => controls.finishEditing()}>{GENERAL.ok}</button>
 </div>
 <!-- A spacer, so that the last rows can be scrolled above a keyboard that covers the page. -->
 <div class="room" aria-hidden="true"></div>

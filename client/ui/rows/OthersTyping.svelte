@@ -1,11 +1,11 @@
 <script lang="ts">
   /** Shows other users editing this item: their carets in the text, the first one's flag at the end of the row, and a margin note. */
   import Flag from '../cluster/Flag.svelte'
-  import { placeOfCaret, type CaretPlace } from './caret-place.ts'
+  import { measureCaret, type CaretPlace } from './caret-place.ts'
   import Said from '../components/UserText.svelte'
-  import { samePlace } from './map-caret.ts'
+  import { mapCaret } from './map-caret.ts'
   import type { Item, Typist } from '../../view.ts'
-  import { isTyping } from '../messages/items.ts'
+  import { typingText } from '../messages/items.ts'
 
   interface Props {
     item: Item
@@ -25,7 +25,8 @@
     const measure = (): void => {
       // While this user is editing, measure the editor's invisible sizing copy.
       const textElement = text.querySelector<HTMLElement>('.size') ?? text.querySelector<HTMLElement>(':scope > span')
-      if (textElement !== null) places = typists.map(({ at }) => placeOfCaret(textElement, samePlace(item.text, typed ?? item.text, at), row))
+      if (textElement !== null)
+        places = typists.map(({ at }) => measureCaret(textElement, mapCaret(item.text, typed ?? item.text, at), row))
     }
     $effect(measure)
     $effect(() => {
@@ -37,7 +38,7 @@
 </script>
 
 <span class="slot"><Flag flag={typists[0].by.flag} /></span>
-<span class="say" {id}><span><Said words={isTyping(typists[0], typed !== null)} /></span></span>
+<span class="say" {id}><span><Said words={typingText(typists[0], typed !== null)} /></span></span>
 <span class="carets" aria-hidden="true" {@attach positionCarets}>
   {#each typists as { tab, by }, nth (tab)}
     {@const place = places[nth]}

@@ -3,25 +3,25 @@
   import type { Controls } from '../list/controls.svelte.ts'
   import Said from '../components/UserText.svelte'
   import type { Item, ItemStatus } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
-  import { refusalWords } from '../messages/items.ts'
+  import { GENERAL } from '../messages/general.ts'
+  import { refusalText } from '../messages/items.ts'
 
   let { item, standing, controls }: { item: Item; standing: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
 
   let remedy = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
-    if (standing.why === 'too-long') return { label: WORDS.edit, act: () => controls.edit(item.id) }
+    if (standing.why === 'too-long') return { label: GENERAL.edit, act: () => controls.edit(item.id) }
     if (standing.why === 'full') return null
-    return { label: standing.why === 'unknown' ? WORDS.sendAgain : WORDS.addAgain, act: () => controls.again(item.id) }
+    return { label: standing.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.again(item.id) }
   })
 </script>
 
 <div class="refused" id="mark-{item.id}">
-  <span><Said words={refusalWords(standing.why, standing.by, item.text)} /></span>
+  <span><Said words={refusalText(standing.why, standing.by, item.text)} /></span>
   {#if remedy !== null}
     <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}
   {#if standing.why !== 'too-long'}
-    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>{WORDS.fine}</button>
+    <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>{GENERAL.fine}</button>
   {/if}
 </div>
 

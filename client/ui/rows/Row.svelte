@@ -17,8 +17,8 @@
   import { withLinks } from '../../text/web-links.ts'
   import type { Item } from '../../view.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { otherWords } from '../messages/other.ts'
-  import { TAKING, wasFirst } from '../messages/taking.ts'
+  import { editConflictText } from '../messages/other.ts'
+  import { TAKING, takenFirstText } from '../messages/taking.ts'
 
   /** A quick check, because most texts have no links. */
   const HAS_LINK = /https?:|www\./i
@@ -37,8 +37,8 @@
   let { item, controls, state: own, locked, isLong, dragged, lift, onmenu }: Props = $props()
 
   let editing = $derived(own.editing)
-  let conflicts = $derived(controls.apart.conflicts.get(item.id))
-  let changed = $derived(controls.apart.meanwhile.changed.get(item.id))
+  let conflicts = $derived(controls.offline.conflicts.get(item.id))
+  let changed = $derived(controls.offline.missedChanges.changed.get(item.id))
   let typists = $derived(controls.typists.at(item.id))
   /** The element ids for `aria-describedby`. */
   let description = $derived.by(() => {
@@ -139,19 +139,19 @@
       {#if item.standing.is === 'refused'}
         <Refused {item} standing={item.standing} {controls} />
       {:else if item.standing.is === 'pending' && typists === undefined && item.holder === undefined}
-        <Late since={item.standing.since} away={controls.apart.away} />
+        <Late since={item.standing.since} away={controls.offline.away} />
       {/if}
       {#if !locked}
         {#if item.other !== undefined}
           <Decide
-            words={otherWords(item.other)}
+            words={editConflictText(item.other)}
             use={ITEM.useMine}
             onuse={() => controls.action({ do: 'use-other', id: item.id })}
             onkeep={() => controls.action({ do: 'keep-this', id: item.id })}
           />
         {/if}
         {#if item.holder?.wasFirst === true}
-          <Decide words={wasFirst(item.holder, item.text)} onkeep={() => controls.action({ do: 'seen-first', id: item.id })} />
+          <Decide words={takenFirstText(item.holder, item.text)} onkeep={() => controls.action({ do: 'seen-first', id: item.id })} />
         {/if}
         {#if conflicts !== undefined}<Conflicts {conflicts} {controls} />{/if}
       {/if}

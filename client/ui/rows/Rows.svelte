@@ -7,17 +7,17 @@
   import DraftRow from './DraftRow.svelte'
   import { GradualRows, isGap, MANY } from './gradual-rows.svelte.ts'
   import { language } from '../../i18n/language.svelte.ts'
-  import { markFound } from './search-highlight.ts'
-  import { onItem } from '../list/keys.ts'
-  import { isMovedInSight, placesOf, settle, type Places } from './motion.ts'
+  import { highlightMatches } from './search-highlight.ts'
+  import { itemShortcut } from '../list/keys.ts'
+  import { affectsViewport, measureRows, animateChange, type RowPositions } from './motion.ts'
   import { SectionsInView } from './sections-in-view.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import Row from './Row.svelte'
   import { searchKey } from '../list/search-key.ts'
   import { Sections } from './sections.ts'
-  import { copying } from '../browser/copy-selection.ts'
+  import { copySelection } from '../browser/copy-selection.ts'
   import type { Item } from '../../view.ts'
-  import { WORDS } from '../messages/general.ts'
+  import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     controls: Controls
@@ -50,7 +50,7 @@
   let hasGaps = $derived(rows !== entries)
   const sections = new Sections<Item | typeof draft>()
   let parts = $derived(sections.of(rows, () => untrack(activeRow)))
-  const sectionsInView = new SectionsInView(() => (list === null ? null : placesOf(list, controls.calm.anchor())))
+  const sectionsInView = new SectionsInView(() => (list === null ? null : measureRows(list, controls.order.anchor())))
   // Every row reads these two values. As `$derived`, they would make Svelte check every row after any change.
   let isLocked = $state(untrack(() => locked))
   let isLong = $state(untrack(() => entries.length > MANY))
@@ -60,12 +60,12 @@
     const { current, rows: states, visible } = controls
     const tabStop = entries.some((entry) => entry.id === current) ? current : (visible[0]?.id ?? null)
     untrack(() => {
-      states.keep(entries)
+      states.prune(entries)
       states.makeCurrent(tabStop)
     })
   })
 
-  let before: Places | null = null
+  let before: RowPositions | null = null
   let was: typeof rows = []
   let ids: readonly string[] = []
   let lastQuery: string | null = null
@@ -74,7 +74,7 @@
     untrack(() => {
       // Before the first render there are no positions to measure.
       if (list === null) return
-      before = placesOf(list, controls.calm.anchor())
+      before = measureRows(list, controls.order.anchor())
       controls.rearranging = before.focus
     })
   })
@@ -84,42 +84,42 @@
     untrack(() => {
       controls.rearranging = null
       // Positions were measured with rows shifted around the drop gap. They are now in their new order, so close the gap.
-      if (drag.id === null) drag.closeBerth()
+      if (drag.id === null) drag.closeGap()
       const changed = now.length !== ids.length || now.some((id, at) => id !== ids[at])
       // A draft row that the user opens or closes is not animated.
       const own = changed && now.includes(DRAFT) !== ids.includes(DRAFT)
       // The initial rows, and rows that a search had hidden, appear without animation.
       const appears = now.length - ids.length > 1 && (ids.length === 0 || controls.search !== lastQuery)
       // Most edits of a long list are below the viewport. Skipping the measurement then avoids a forced layout.
-      if (before !== null && isMovedInSight(before, was, rows)) {
+      if (before !== null && affectsViewport(before, was, rows)) {
         const { scrollY } = window
-        settle(before, changed && !own && !appears, !own && drag.id === null)
-        if (isLong && window.scrollY !== scrollY) sectionsInView.look(before.rows.children)
-        if (changed && !own) controls.calm.remember(before.at)
-        if (hasGaps) gradual.inSight(before.rows)
+        animateChange(before, changed && !own && !appears, !own && drag.id === null)
+        if (isLong && window.scrollY !== scrollY) sectionsInView.update(before.rows.children)
+        if (changed && !own) controls.order.remember(before.at)
+        if (hasGaps) gradual.renderVisible(before.rows)
       }
       before = null
       was = rows
       ids = now
       lastQuery = controls.search
-      controls.calm.leaving = new Set()
+      controls.order.leaving = new Set()
     })
   })
 
   $effect(() => {
-    return list !== null && hasGaps ? gradual.inPieces(list) : undefined
+    return list !== null && hasGaps ? gradual.renderInBatches(list) : undefined
   })
 
   $effect(() => {
     void parts
-    if (list !== null) markFound(list, searchKey(controls.search ?? '').trim())
+    if (list !== null) highlightMatches(list, searchKey(controls.search ?? '').trim())
   })
 
   $effect(() => {
     if (list === null) return
     const rows = list
     return untrack(() => {
-      controls.calm.watch(() => rows)
+      controls.order.watch(() => rows)
       return drag.on(rows)
     })
   })
@@ -130,13 +130,13 @@
     if (editing !== null) return editing.what === 'draft' ? DRAFT : editing.id
     const selection = document.getSelection()
     const chosen = selection?.isCollapsed === false ? rowOf(selection.anchorNode?.parentElement ?? null) : null
-    return chosen ?? controls.calm.anchor()
+    return chosen ?? controls.order.anchor()
   }
 
   function onkeydown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement
     const id = target.matches('input[type=checkbox]') ? rowOf(target) : null
-    const shortcut = id === null ? null : onItem(event, isMac, language.direction)
+    const shortcut = id === null ? null : itemShortcut(event, isMac, language.direction)
     if (id === null || shortcut === null || (locked && shortcut.do !== 'go')) return
     event.preventDefault()
     if (shortcut.do === 'go') goTo(id, shortcut.to)
@@ -178,7 +178,7 @@
     const target = event.target as HTMLElement
     if (target.closest('a') !== null) return
     // If a remote change has just moved the rows, apply the click to the row that was under the pointer before.
-    const meant = event.detail > 0 ? controls.calm.meant(event) : null
+    const meant = event.detail > 0 ? controls.order.intendedRow(event) : null
     const id = meant ?? rowOf(target)
     if (id === null) return
     if (target.closest('.grip, [data-held]') !== null && event.detail > 0) openMenu(id, target)
@@ -210,28 +210,28 @@
 </script>
 
 <svelte:window
-  onpointermove={(event) => controls.calm.pointer(event, event.buttons !== 0)}
-  onpointerdown={(event) => controls.calm.pointer(event, true)}
-  onpointerup={(event) => controls.calm.pointer(event, false)}
-  onscroll={() => list !== null && hasGaps && gradual.inSight(list)}
-  onbeforeprint={() => flushSync(() => gradual.all())}
+  onpointermove={(event) => controls.order.pointer(event, event.buttons !== 0)}
+  onpointerdown={(event) => controls.order.pointer(event, true)}
+  onpointerup={(event) => controls.order.pointer(event, false)}
+  onscroll={() => list !== null && hasGaps && gradual.renderVisible(list)}
+  onbeforeprint={() => flushSync(() => gradual.renderAll())}
 />
 
 <div class="list" class:arriving data-locked={locked ? '' : null}>
-  {#if drag.berth !== null}
-    <div class="berth" style:top="{drag.berth.top}px" style:height="{drag.berth.height}px" aria-hidden="true"></div>
+  {#if drag.dropGap !== null}
+    <div class="berth" style:top="{drag.dropGap.top}px" style:height="{drag.dropGap.height}px" aria-hidden="true"></div>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions, a11y_click_events_have_key_events: the list only handles events that bubble up from its rows' controls. -->
   <div
     role="list"
-    aria-label={arriving ? WORDS.itemsSoFar : WORDS.items}
+    aria-label={arriving ? GENERAL.itemsSoFar : GENERAL.items}
     class:long={isLong}
     bind:this={list}
     {onkeydown}
     {onclick}
     {onfocusin}
     {onfocusout}
-    {@attach copying(() => controls.visible)}
+    {@attach copySelection(() => controls.visible)}
   >
     {#each parts as part (part.id)}
       {#if isGap(part)}

@@ -8,7 +8,7 @@ export interface CaretPlace {
 }
 
 /** `at`: an offset in the text of `element`. An offset past the end counts as the end. */
-export function placeOfCaret(element: HTMLElement, at: number, frame: HTMLElement): CaretPlace {
+export function measureCaret(element: HTMLElement, at: number, frame: HTMLElement): CaretPlace {
   const { left, top } = frame.getBoundingClientRect()
   const box = boxAt(element, at)
   return { left: box.x - left, top: box.top - top, height: box.height }

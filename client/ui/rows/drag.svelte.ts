@@ -3,7 +3,7 @@
  * drop position, and the page scrolls near its edges. Esc cancels. A long press without movement opens the row's menu.
  */
 import { rowElement, rowOf } from './steady-order.svelte.ts'
-import { MakingRoom } from './drop-gap.ts'
+import { DropGap } from './drop-gap.ts'
 import type { Controls } from '../list/controls.svelte.ts'
 import { predecessor } from './order.ts'
 import type { ItemId } from '../../view.ts'
@@ -19,10 +19,10 @@ export class Drag {
   /** The dragged row's vertical offset, in px. */
   lift = $state(0)
   /** The drop gap, in px from the top of the list. */
-  berth = $state.raw<{ readonly top: number; readonly height: number } | null>(null)
+  dropGap = $state.raw<{ readonly top: number; readonly height: number } | null>(null)
   /** The item above the drop position. Undefined if the row would not move. */
   #after: ItemId | null | undefined = undefined
-  #gap: MakingRoom | null = null
+  #gap: DropGap | null = null
   #scrolled = 0
   #from = { y: 0, scroll: 0 }
   #y = 0
@@ -54,7 +54,10 @@ export class Drag {
       signal,
     })
     // Suppress the synthetic click, which could hit the menu that is about to open.
-    rows.addEventListener('touchend', (event) => this.#suppressClick && event.cancelable && event.preventDefault(), { passive: false, signal })
+    rows.addEventListener('touchend', (event) => this.#suppressClick && event.cancelable && event.preventDefault(), {
+      passive: false,
+      signal,
+    })
     rows.addEventListener('contextmenu', (event) => event.pointerType === 'touch' && event.preventDefault(), { signal })
     rows.addEventListener('click', (event) => this.#click(event), { capture: true, signal })
     window.addEventListener('keydown', (event) => this.#escape(event), { capture: true, signal })
@@ -66,7 +69,7 @@ export class Drag {
   }
 
   /** Moves the other rows back. After a drop, call it once the rows are rendered in their new order. */
-  closeBerth(): void {
+  closeGap(): void {
     this.#gap?.close()
     this.#gap = null
   }
@@ -74,11 +77,11 @@ export class Drag {
   cancel(): void {
     this.#releasePointer()
     this.lift = 0
-    this.berth = null
-    this.closeBerth()
+    this.dropGap = null
+    this.closeGap()
     if (this.id === null) return
     this.id = null
-    this.#controls.calm.dragging = false
+    this.#controls.order.dragging = false
   }
 
   #down(event: PointerEvent): void {
@@ -108,9 +111,9 @@ export class Drag {
   #begin(): void {
     const row = this.#pointer === null || this.#rows === null ? null : rowElement(this.#rows, this.#pointer.item)
     if (this.#pointer === null || row === null) return
-    this.#controls.keep()
-    this.#gap = new MakingRoom(this.#rows!, row)
-    this.#controls.calm.dragging = true
+    this.#controls.finishEditing()
+    this.#gap = new DropGap(this.#rows!, row)
+    this.#controls.order.dragging = true
     this.#controls.current = this.#pointer.item
     this.id = this.#pointer.item
     this.#suppressClick = true
@@ -131,13 +134,13 @@ export class Drag {
     if (over === null) return
     const below = y > (over.top + over.bottom) / 2
     this.#after = this.#dropTarget(id, over.id, below)
-    this.berth = this.#gap.open(this.#after === undefined ? null : below ? over.bottom : over.top)
+    this.dropGap = this.#gap.open(this.#after === undefined ? null : below ? over.bottom : over.top)
   }
 
   /** The item that a drop above or below `over` would follow. Undefined if the row would not move. */
   #dropTarget(id: ItemId, over: ItemId, below: boolean): ItemId | null | undefined {
-    const all = this.#controls.peers(id, this.#controls.calm.shown)
-    const visibleIds = this.#controls.peers(id, this.#controls.visible).map((item) => item.id)
+    const all = this.#controls.siblings(id, this.#controls.order.shown)
+    const visibleIds = this.#controls.siblings(id, this.#controls.visible).map((item) => item.id)
     const [from, to] = [visibleIds.indexOf(id), visibleIds.indexOf(over)]
     if (to < 0 || to === from || to === (below ? from - 1 : from + 1)) return undefined
     return below ? over : predecessor(all, over)
@@ -162,16 +165,16 @@ export class Drag {
     // Drops the row and moves it to its new place in the same frame.
     this.id = null
     this.lift = 0
-    this.berth = null
-    this.#controls.calm.dragging = false
+    this.dropGap = null
+    this.#controls.order.dragging = false
     if (this.#after === undefined) {
-      this.closeBerth()
+      this.closeGap()
       // Wait a frame, because the browser dismisses popovers at the end of a press.
       if (isPressed) requestAnimationFrame(() => this.#onmenu(id))
       return
     }
     // Do not use the dropped row as the scroll anchor.
-    this.#controls.calm.leaving = new Set([id])
+    this.#controls.order.leaving = new Set([id])
     this.#controls.move(id, this.#after)
   }
 

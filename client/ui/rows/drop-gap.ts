@@ -1,5 +1,5 @@
 /** Opens a gap at a dragged row's drop position by shifting the other rows. Each row's position is measured once, before it is shifted. */
-import { calmMotion } from '../browser/clipboard-and-files.ts'
+import { reducedMotion } from '../browser/clipboard-and-files.ts'
 import type { ItemId } from '../../view.ts'
 
 interface RowPlace {
@@ -10,14 +10,14 @@ interface RowPlace {
 }
 
 /** A row's unshifted position, in px from the top of the window. */
-export interface SeenRow {
+export interface MeasuredRow {
   readonly id: ItemId
   readonly element: HTMLElement
   readonly top: number
   readonly bottom: number
 }
 
-export class MakingRoom {
+export class DropGap {
   readonly #rows: HTMLElement
   readonly #dragged: HTMLElement
   readonly #places = new Map<HTMLElement, RowPlace>()
@@ -30,7 +30,7 @@ export class MakingRoom {
   }
 
   /** The row whose unshifted position contains `y`. */
-  at(y: number): SeenRow | null {
+  at(y: number): MeasuredRow | null {
     for (const row of this.#visibleRows()) if (row.top <= y && y < row.bottom) return row
     return null
   }
@@ -45,7 +45,7 @@ export class MakingRoom {
     for (const { element, top } of this.#visibleRows()) {
       if (element === this.#dragged) continue
       const isPassed = landing !== null && (top > own ? top < landing - 1 : top >= landing - 1)
-      element.style.transition = calmMotion.matches ? '' : 'translate var(--move) var(--ease)'
+      element.style.transition = reducedMotion.matches ? '' : 'translate var(--move) var(--ease)'
       element.style.translate = isPassed ? `0 ${top > own ? -height : height}px` : ''
     }
     const top = landing === null ? own : landing > own ? landing - height : landing
@@ -59,7 +59,7 @@ export class MakingRoom {
     }
   }
 
-  *#visibleRows(): Generator<SeenRow> {
+  *#visibleRows(): Generator<MeasuredRow> {
     for (const section of this.#rows.children) {
       const { top, bottom } = section.getBoundingClientRect()
       if (bottom < 0 || !section.hasAttribute('data-section')) continue
@@ -68,7 +68,7 @@ export class MakingRoom {
     }
   }
 
-  #measure(element: HTMLElement): SeenRow {
+  #measure(element: HTMLElement): MeasuredRow {
     const { section, top, height } = this.#placeOf(element)
     const from = section.getBoundingClientRect().top + top
     return { id: element.dataset['item'] ?? '', element, top: from, bottom: from + height }

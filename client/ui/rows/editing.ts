@@ -1,7 +1,7 @@
 /** The state of an inline edit, with pure functions that adapt it to list changes and page reloads. */
 import { predecessor } from './order.ts'
 import { clean } from '../../text/clean.ts'
-import type { Item, ItemId, Saw } from '../../view.ts'
+import type { Item, ItemId, EditBase } from '../../view.ts'
 
 /** The key of the draft row, which is not an item yet. Item ids never begin with a space. */
 export const DRAFT = ' draft'
@@ -18,7 +18,7 @@ export type Editing = { readonly text: string; readonly from: string; readonly c
 
 export type EditedItem = Editing & { readonly what: 'item' }
 
-export function sawIn({ revision, from, sent }: EditedItem): Saw {
+export function editBase({ revision, from, sent }: EditedItem): EditBase {
   return { revision, was: sent ?? from }
 }
 
@@ -28,7 +28,7 @@ export function hasTyped({ text, from, sent }: EditedItem): boolean {
 }
 
 /** Adapts an edit to a list change from `shown` to `items`. */
-export function followed(editing: Editing, shown: readonly Item[], items: readonly Item[]): Editing {
+export function rebaseEdit(editing: Editing, shown: readonly Item[], items: readonly Item[]): Editing {
   if (editing.what === 'item') {
     const item = items.find(({ id }) => id === editing.id)
     if (item === undefined) return editing
@@ -50,7 +50,7 @@ export function followed(editing: Editing, shown: readonly Item[], items: readon
 }
 
 /** Restores an edit from before a reload. Null if there is nothing to continue. */
-export function resumed(row: Editing): Editing | null {
+export function resumeEdit(row: Editing): Editing | null {
   const caret = row.text.length
   if (clean(row.text) === '') return null
   if (row.what === 'draft') return row.isAdded ? null : { ...row, caret }
@@ -63,7 +63,7 @@ export function resumed(row: Editing): Editing | null {
 const WITHOUT_SPACES = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u
 
 /** Joins two lines, with a space unless their script uses none. The caret goes at the join. */
-export function joinedTo(above: string, below: string): { readonly text: string; readonly caret: number } {
+export function joinLines(above: string, below: string): { readonly text: string; readonly caret: number } {
   const [last = '', next = ''] = [above.at(-1), below.trimStart()[0]]
   const needsNoSpace = last === '' || next === '' || /\s/.test(last) || (WITHOUT_SPACES.test(last) && WITHOUT_SPACES.test(next))
   const start = needsNoSpace ? above : `${above} `

@@ -18,12 +18,12 @@ export class Ghost {
   }
 
   /** Creates the ghost of an item that was deleted before the page reloaded. */
-  of({ id, revision, from }: { readonly id: ItemId; readonly revision: number; readonly from: string }): void {
+  restore({ id, revision, from }: { readonly id: ItemId; readonly revision: number; readonly from: string }): void {
     this.item = { id, revision, text: from, done: false, standing: deleted(null) }
   }
 
   /** Returns `items`, with the edited item reinserted at its old position if it was deleted. */
-  among(items: readonly Item[], edited: ItemId | null, deletedBy: (item: ItemId) => Person | null): readonly Item[] {
+  mergeInto(items: readonly Item[], edited: ItemId | null, deletedBy: (item: ItemId) => Person | null): readonly Item[] {
     const { shown } = this.#order
     const id = edited ?? this.item?.id
     if (id === undefined || items.some((item) => item.id === id)) {

@@ -57,10 +57,10 @@ export class GradualRows {
   }
 
   /** Renders batches until no gaps remain. Returns a function that cancels it. */
-  inPieces(list: HTMLElement): () => void {
+  renderInBatches(list: HTMLElement): () => void {
     const next = (): void => {
       const isBurst = performance.now() - this.#deferredAt < BURST_MS
-      if (!this.inSight(list) && !isBurst) this.#render(this.#gaps[0]?.missing.slice(0, BATCH_SIZE) ?? [])
+      if (!this.renderVisible(list) && !isBurst) this.#render(this.#gaps[0]?.missing.slice(0, BATCH_SIZE) ?? [])
       cancel = isBurst ? later(next, BURST_MS) : whenIdle(next)
     }
     let cancel = whenIdle(next)
@@ -71,7 +71,7 @@ export class GradualRows {
    * Renders the visible rows, plus two screens above and below. Returns false if they are already rendered. Browsers lay out rows at that
    * distance, so rendering one later would shift the visible rows.
    */
-  inSight(list: HTMLElement): boolean {
+  renderVisible(list: HTMLElement): boolean {
     const [from, to] = [-2 * window.innerHeight, 3 * window.innerHeight]
     const places = [...list.children].filter((part) => part.hasAttribute('data-gap'))
     for (const [at, { missing }] of this.#gaps.entries()) {
@@ -84,7 +84,7 @@ export class GradualRows {
     return false
   }
 
-  all(): void {
+  renderAll(): void {
     this.#render([...this.#deferred])
   }
 

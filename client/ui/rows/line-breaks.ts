@@ -1,13 +1,13 @@
 /** Some phone keyboards insert a line break instead of sending an Enter key. This module detects that and treats it as Enter. */
 
-export type Broken =
+export type InsertedBreak =
   /** An Enter at offset `at`. `text` does not include the line break. */
   | { readonly is: 'enter'; readonly text: string; readonly at: number }
   /** Several lines inserted at once, for example from the keyboard's clipboard. */
   | { readonly is: 'lines'; readonly text: string }
 
 /** The line break that the change from `before` to `after` inserted, or null. */
-export function brokenBy(before: string, after: string): Broken | null {
+export function insertedBreak(before: string, after: string): InsertedBreak | null {
   const most = Math.min(before.length, after.length)
   let head = 0
   while (head < most && before[head] === after[head]) head++
@@ -21,7 +21,7 @@ export function brokenBy(before: string, after: string): Broken | null {
   return { is: 'enter', text: after.slice(0, at) + after.slice(at + 1), at }
 }
 
-export interface Listener {
+export interface InputHandlers {
   /** The field's text in the app's state. During an input event, that is the text before the input. */
   readonly text: () => string
   readonly typed: (text: string) => void
@@ -30,9 +30,9 @@ export interface Listener {
 }
 
 /** Handles input events on a field. Returns a cleanup function. */
-export function listen(field: HTMLTextAreaElement, { text, typed, enter, lines }: Listener): () => void {
+export function handleInput(field: HTMLTextAreaElement, { text, typed, enter, lines }: InputHandlers): () => void {
   const onInput = (event: Event): void => {
-    const inserted = brokenBy(text(), field.value)
+    const inserted = insertedBreak(text(), field.value)
     if (inserted === null) return typed(field.value)
     // The field must not be modified during IME composition. Another event follows when it ends.
     if (event instanceof InputEvent && event.isComposing) return

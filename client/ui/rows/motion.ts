@@ -3,7 +3,7 @@
  * position on screen.
  */
 import { rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
-import { calmMotion } from '../browser/clipboard-and-files.ts'
+import { reducedMotion } from '../browser/clipboard-and-files.ts'
 import type { ItemId } from '../../view.ts'
 
 const MOVE_MS = 180
@@ -11,7 +11,7 @@ const FADE_MS = 160
 const ROWS_MAX = 30
 const EASE = 'cubic-bezier(0.2, 0.7, 0.2, 1)'
 
-export interface Places {
+export interface RowPositions {
   readonly rows: HTMLElement
   readonly at: readonly { readonly id: ItemId; readonly element: HTMLElement; readonly top: number; readonly bottom: number }[]
   readonly anchor: { readonly id: ItemId; readonly element: HTMLElement; readonly top: number } | null
@@ -21,7 +21,7 @@ export interface Places {
 }
 
 /** Call this before the rows change. Returns the positions of visible rows, the row to keep in place, and the focused element. */
-export function placesOf(rows: HTMLElement, anchor: ItemId | null): Places {
+export function measureRows(rows: HTMLElement, anchor: ItemId | null): RowPositions {
   const at: { id: ItemId; element: HTMLElement; top: number; bottom: number }[] = []
   for (const element of rowsBelow(0, rows)) {
     const { top, bottom } = element.getBoundingClientRect()
@@ -38,13 +38,13 @@ export function placesOf(rows: HTMLElement, anchor: ItemId | null): Places {
   }
 }
 
-function belowOf(): Places['below'] {
+function belowOf(): RowPositions['below'] {
   const element = document.querySelector<HTMLElement>('[data-below]')
   return element === null ? null : { element, top: element.getBoundingClientRect().top }
 }
 
 /** Checks the visible rows first, because querying thousands of rows is slow. */
-function findAnchor(rows: HTMLElement, id: ItemId, at: Places['at']): Places['anchor'] {
+function findAnchor(rows: HTMLElement, id: ItemId, at: RowPositions['at']): RowPositions['anchor'] {
   const seen = at.find((place) => place.id === id)
   if (seen !== undefined) return { id, element: seen.element, top: seen.top }
   const element = rowElement(rows, id)
@@ -52,18 +52,18 @@ function findAnchor(rows: HTMLElement, id: ItemId, at: Places['at']): Places['an
 }
 
 /** False if only rows below the viewport changed, so that `animateChange` can be skipped. Unchanged rows must be the same objects. */
-export function isMovedInSight({ at, focus }: Places, was: readonly { readonly id: string }[], now: readonly object[]): boolean {
+export function affectsViewport({ at, focus }: RowPositions, was: readonly { readonly id: string }[], now: readonly object[]): boolean {
   const last = at.at(-1)
   if (focus !== null || last === undefined || last.bottom < window.innerHeight) return true
   return was.slice(0, was.findIndex(({ id }) => id === last.id) + 1).some((row, nth) => row !== now[nth])
 }
 
 /** Call after the rows have changed, in the same frame. Unless `moves` is set, it only restores focus and scroll position. */
-export function settle(before: Places, moves: boolean, keepsAnchor: boolean): void {
+export function animateChange(before: RowPositions, moves: boolean, keepsAnchor: boolean): void {
   const { rows } = before
   keepFocus(before)
   if (keepsAnchor) keepAnchor(before)
-  if (!moves || calmMotion.matches) return
+  if (!moves || reducedMotion.matches) return
   const known = new Set(before.at.map(({ id }) => id))
   let moving = 0
   for (const place of before.at) {
@@ -85,7 +85,7 @@ export function settle(before: Places, moves: boolean, keepsAnchor: boolean): vo
  * Restores focus to an element that lost it by moving, or to its replacement if the row was recreated. Does nothing if another element has
  * been focused deliberately.
  */
-function keepFocus({ rows, focus }: Places): void {
+function keepFocus({ rows, focus }: RowPositions): void {
   if (focus === null || (document.activeElement ?? document.body) !== document.body) return
   const { row, caret } = focus
   const selector = focus.element instanceof HTMLTextAreaElement ? 'textarea' : 'input[type=checkbox]'
@@ -96,7 +96,7 @@ function keepFocus({ rows, focus }: Places): void {
   if (caret !== null && element instanceof HTMLTextAreaElement) element.setSelectionRange(...caret)
 }
 
-function keepAnchor({ rows, anchor }: Places): void {
+function keepAnchor({ rows, anchor }: RowPositions): void {
   if (anchor === null) return
   const element = rows.contains(anchor.element) ? anchor.element : rowElement(rows, anchor.id)
   if (element === null) return
@@ -111,7 +111,7 @@ function slide(element: HTMLElement, from: number): boolean {
 }
 
 /** Fades out a clone of a removed row, over the rows that close the gap. */
-function fadeOut(rows: HTMLElement, place: Places['at'][number]): void {
+function fadeOut(rows: HTMLElement, place: RowPositions['at'][number]): void {
   const clone = place.element.cloneNode(true) as HTMLElement
   const box = rows.getBoundingClientRect()
   clone.inert = true
@@ -128,7 +128,7 @@ function fadeOut(rows: HTMLElement, place: Places['at'][number]): void {
   )
 }
 
-function focusIn(rows: HTMLElement): Places['focus'] {
+function focusIn(rows: HTMLElement): RowPositions['focus'] {
   const element = document.activeElement
   if (!(element instanceof HTMLElement) || !rows.contains(element)) return null
   const caret = element instanceof HTMLTextAreaElement ? ([element.selectionStart, element.selectionEnd] as const) : null

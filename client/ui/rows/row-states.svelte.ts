@@ -41,7 +41,7 @@ export class RowStates {
   }
 
   /** Drops the state of removed rows, once many have accumulated. */
-  keep(rows: readonly { readonly id: ItemId }[]): void {
+  prune(rows: readonly { readonly id: ItemId }[]): void {
     if (this.#all.size < rows.length * 2 + 1_000) return
     const ids = new Set(rows.map(({ id }) => id))
     for (const id of this.#all.keys()) if (!ids.has(id)) this.#all.delete(id)

@@ -1,16 +1,16 @@
 /** Highlights search matches with the CSS Custom Highlight API, which leaves the DOM unchanged. Browsers without it show no highlights. */
-import { placesIn } from '../list/search-key.ts'
+import { matchRanges } from '../list/search-key.ts'
 
 /** The name used in `::highlight()` in the stylesheet. */
 const NAME = 'found'
 
 /** An empty `queryKey` removes all highlights. */
-export function markFound(rows: HTMLElement, queryKey: string): void {
+export function highlightMatches(rows: HTMLElement, queryKey: string): void {
   if (!('highlights' in CSS)) return
   if (queryKey === '') return void CSS.highlights.delete(NAME)
   const ranges = [...rows.querySelectorAll('[data-item] .text > span')].flatMap((span) => {
     const text = span.firstChild
-    return text instanceof Text ? placesIn(text.data, queryKey).map((place) => rangeOf(text, place)) : []
+    return text instanceof Text ? matchRanges(text.data, queryKey).map((place) => rangeOf(text, place)) : []
   })
   CSS.highlights.set(NAME, new Highlight(...ranges))
 }

@@ -2,17 +2,17 @@
  * Marks the sections of a long list that are near the viewport, which alone get a full layout. For the others, the browser uses their last
  * known height, or assumes one line per row.
  */
-import { settle, type Places } from './motion.ts'
+import { animateChange, type RowPositions } from './motion.ts'
 
 /** The margin above and below the viewport, in screens. Larger than the browsers' default. */
 const MARGIN = 2
 
 export class SectionsInView {
-  readonly #places: () => Places | null
+  readonly #places: () => RowPositions | null
   readonly #observer: IntersectionObserver
 
   /** `places` measures the rows, so that visible content can stay in place while sections above it change height. */
-  constructor(places: () => Places | null) {
+  constructor(places: () => RowPositions | null) {
     this.#places = places
     this.#observer = new IntersectionObserver((changes) => this.#mark(changes), { rootMargin: `${MARGIN * 100}% 0px` })
   }
@@ -27,7 +27,7 @@ export class SectionsInView {
    * Call after a scroll jump, to lay out the visible sections before the next frame. The browser would do it later, and shift visible
    * content.
    */
-  look(sections: Iterable<Element>): void {
+  update(sections: Iterable<Element>): void {
     const [from, to] = [-MARGIN * window.innerHeight, (1 + MARGIN) * window.innerHeight]
     const changes = [...sections].map((target) => {
       const { top, bottom } = target.getBoundingClientRect()
@@ -39,6 +39,6 @@ export class SectionsInView {
   #mark(sections: readonly Pick<IntersectionObserverEntry, 'target' | 'isIntersecting'>[]): void {
     const before = this.#places()
     for (const { target, isIntersecting } of sections) target.toggleAttribute('data-near', isIntersecting)
-    if (before !== null) settle(before, false, true)
+    if (before !== null) animateChange(before, false, true)
   }
 }

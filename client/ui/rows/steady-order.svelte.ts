@@ -90,7 +90,7 @@ export class SteadyOrder {
   }
 
   /** The item that a click was aimed at, if rows have just moved. Null otherwise, or if the user has scrolled since. */
-  meant({ clientY, timeStamp }: MouseEvent): ItemId | null {
+  intendedRow({ clientY, timeStamp }: MouseEvent): ItemId | null {
     if (this.#before === null || timeStamp - this.#before.at > PRESS_MS || window.scrollY !== this.#before.scroll) return null
     return this.#before.places.find((place) => place.top <= clientY && clientY < place.bottom)?.id ?? null
   }

@@ -1,10 +1,10 @@
 /** The texts of the viewer in Arabic. Nouns of action stand where a verb would have to give a node a gender. */
-import type { Says, Why, WhyNot } from '../playback/narration-en.ts'
-import type { LabTexts } from './en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
+import type { VisualizerTexts } from './en.ts'
 
 const list = (words: readonly string[]): string => words.join(' و')
 
-function why(who: string, reason: Why): string {
+function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
     case 'no-leader':
       return `${who}: في انتظار قائد.`
@@ -23,7 +23,7 @@ function why(who: string, reason: Why): string {
   }
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `الفترة هناك هي ${reason.term} بالفعل`
@@ -44,7 +44,7 @@ const UNTYPED = {
   command: 'تعديل واحد',
 } as const
 
-const says: Says = {
+const says: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `العقدة ${nth}`,
@@ -188,7 +188,7 @@ const ENTRY = {
 } as const
 const nodes = (n: number): string => (n === 1 ? 'عقدة واحدة' : n === 2 ? 'عقدتان' : `${n} عقد`)
 
-export const ar: LabTexts = {
+export const ar: VisualizerTexts = {
   says,
   viewer: {
     back: 'السابق',

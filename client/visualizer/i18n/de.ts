@@ -1,11 +1,11 @@
 /** The texts of the viewer in German. */
-import type { Says, Why, WhyNot } from '../playback/narration-en.ts'
-import type { LabTexts } from './en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
+import type { VisualizerTexts } from './en.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} und ${words.at(-1)}`
 
-function why(who: string, reason: Why): string {
+function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
     case 'no-leader':
       return `${who} wartet auf einen Leader.`
@@ -24,7 +24,7 @@ function why(who: string, reason: Why): string {
   }
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `Dort gilt schon Term ${reason.term}`
@@ -45,7 +45,7 @@ const UNTYPED = {
   command: 'eine Änderung',
 } as const
 
-const says: Says = {
+const says: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Knoten ${nth}`,
@@ -207,7 +207,7 @@ const ENTRY = {
 } as const
 const nodes = (n: number): string => (n === 1 ? 'Ein Knoten' : `${n} Knoten`)
 
-export const de: LabTexts = {
+export const de: VisualizerTexts = {
   says,
   viewer: {
     back: 'Zurück',

@@ -160,4 +160,4 @@ export const en = {
   },
 }
 
-export type LabTexts = typeof en
+export type VisualizerTexts = typeof en

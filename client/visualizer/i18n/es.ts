@@ -1,11 +1,11 @@
 /** The texts of the viewer in Spanish. A node is "it", whatever its name, so sentences avoid a gender. */
-import type { Says, Why, WhyNot } from '../playback/narration-en.ts'
-import type { LabTexts } from './en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
+import type { VisualizerTexts } from './en.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} y ${words.at(-1)}`
 
-function why(who: string, reason: Why): string {
+function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
     case 'no-leader':
       return `${who} espera a un líder.`
@@ -24,7 +24,7 @@ function why(who: string, reason: Why): string {
   }
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `ya está en el mandato ${reason.term}`
@@ -45,7 +45,7 @@ const UNTYPED = {
   command: 'un cambio',
 } as const
 
-const says: Says = {
+const says: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Nodo ${nth}`,
@@ -207,7 +207,7 @@ const ENTRY = {
 } as const
 const nodes = (n: number): string => (n === 1 ? 'Un nodo' : `${n} nodos`)
 
-export const es: LabTexts = {
+export const es: VisualizerTexts = {
   says,
   viewer: {
     back: 'Atrás',

@@ -1,13 +1,13 @@
 /** The texts of the viewer in French. */
-import type { Says, Why, WhyNot } from '../playback/narration-en.ts'
-import type { LabTexts } from './en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
+import type { VisualizerTexts } from './en.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} et ${words.at(-1)}`
 /** "de Ben", "d’Ana" */
 const of = (name: string): string => (/^\W*[aeiouyàâäéèêëîïôöùûü]/i.test(name) ? `d’${name}` : `de ${name}`)
 
-function why(who: string, reason: Why): string {
+function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
     case 'no-leader':
       return `${who} attend un leader.`
@@ -26,7 +26,7 @@ function why(who: string, reason: Why): string {
   }
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `ce nœud est déjà au mandat ${reason.term}`
@@ -47,7 +47,7 @@ const UNTYPED = {
   command: 'une modification',
 } as const
 
-const says: Says = {
+const says: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Nœud ${nth}`,
@@ -209,7 +209,7 @@ const ENTRY = {
 } as const
 const nodes = (n: number): string => (n === 1 ? 'Un nœud' : `${n} nœuds`)
 
-export const fr: LabTexts = {
+export const fr: VisualizerTexts = {
   says,
   viewer: {
     back: 'Retour',

@@ -1,10 +1,10 @@
 /** The texts of the viewer in Japanese. */
-import type { Says, Why, WhyNot } from '../playback/narration-en.ts'
-import type { LabTexts } from './en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
+import type { VisualizerTexts } from './en.ts'
 
 const list = (words: readonly string[]): string => words.join('、')
 
-function why(who: string, reason: Why): string {
+function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
     case 'no-leader':
       return `${who}はリーダーを待っています。`
@@ -23,7 +23,7 @@ function why(who: string, reason: Why): string {
   }
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `すでに任期${reason.term}です`
@@ -44,7 +44,7 @@ const UNTYPED = {
   command: '変更1件',
 } as const
 
-const says: Says = {
+const says: NarrationTexts = {
   space: '',
   list,
   node: (nth) => `ノード${nth}`,
@@ -195,7 +195,7 @@ const ENTRY = {
   command: '',
 } as const
 
-export const ja: LabTexts = {
+export const ja: VisualizerTexts = {
   says,
   viewer: {
     back: '戻る',

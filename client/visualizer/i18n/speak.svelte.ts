@@ -1,8 +1,8 @@
 /** Lazily loads the visualizer's dictionary for the page's language. */
-import { language, live, type Code } from '../../i18n/language.svelte.ts'
-import { en, type LabTexts } from './en.ts'
+import { language, liveTexts, type Code } from '../../i18n/language.svelte.ts'
+import { en, type VisualizerTexts } from './en.ts'
 
-const LOADERS: { readonly [code in Code]: () => Promise<LabTexts> } = {
+const LOADERS: { readonly [code in Code]: () => Promise<VisualizerTexts> } = {
   en: () => Promise.resolve(en),
   de: async () => (await import('./de.ts')).de,
   es: async () => (await import('./es.ts')).es,
@@ -12,10 +12,10 @@ const LOADERS: { readonly [code in Code]: () => Promise<LabTexts> } = {
 }
 
 let code: Code = 'en'
-let texts = $state.raw<LabTexts>(en)
+let texts = $state.raw<VisualizerTexts>(en)
 
 /** Switches to the dictionary for `wanted`. Returns null if it is already active. */
-export function speak(wanted: Code): Promise<void> | null {
+export function loadVisualizerTexts(wanted: Code): Promise<void> | null {
   return wanted === code ? null : load(wanted)
 }
 
@@ -26,6 +26,6 @@ async function load(wanted: Code): Promise<void> {
 }
 
 /** One section of the dictionary. Its entries follow the current language. */
-export function labTexts<Part extends keyof LabTexts>(part: Part): LabTexts[Part] {
-  return live(en[part], () => texts[part])
+export function visualizerTexts<Part extends keyof VisualizerTexts>(part: Part): VisualizerTexts[Part] {
+  return liveTexts(en[part], () => texts[part])
 }

@@ -11,7 +11,7 @@ const MAX_SKEW_MS: Millis = 250
 const ROUNDS_MAX = 8
 
 /** Returns the events in causal and time order. Each node's events keep their relative order. */
-export function inOrder(events: readonly Event[]): readonly Event[] {
+export function inCausalOrder(events: readonly Event[]): readonly Event[] {
   let ordered = events
   for (let round = 0; round < ROUNDS_MAX; round++) {
     const next = delayEffects(ordered)
@@ -29,7 +29,9 @@ function delayEffects(events: readonly Event[]): readonly Event[] {
   let isSame = true
   const moved = events.map((event) => {
     if (event.is !== 'turn') return event
-    const causes = event.heard.map((message) => (sentAt.get(nameOf(message)) ?? -Infinity) + MIN_LATENCY_MS).filter((at) => at < event.at + MAX_SKEW_MS)
+    const causes = event.heard
+      .map((message) => (sentAt.get(nameOf(message)) ?? -Infinity) + MIN_LATENCY_MS)
+      .filter((at) => at < event.at + MAX_SKEW_MS)
     const at = Math.max(event.at, last.get(event.node) ?? -Infinity, ...causes)
     last.set(event.node, at)
     if (at === event.at) return event

@@ -6,8 +6,8 @@ import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { encodeWatch } from '../../../shared/wire/trace-frames.ts'
-import { RealFilm } from './merged-timeline.ts'
-import { Reported } from './legacy-reports.ts'
+import { MergedTimeline } from './merged-timeline.ts'
+import { LegacyReports } from './legacy-reports.ts'
 
 /** The first protocol version in which tabs send trace events. */
 const TRACE_PROTOCOL = 4
@@ -21,36 +21,36 @@ const GONE_AFTER_MS: Millis = 400
 /** Time after a tab is lost by which its peers have reported its last messages. */
 const FINAL_AFTER_MS: Millis = 2_000
 
-export class RealTabs {
-  readonly film: RealFilm
+export class TraceCollector {
+  readonly film: MergedTimeline
   readonly #host: Host
   /** The page's clock. Practice faults may delay the host's clock. */
   readonly #clock: Clock
-  readonly #changed: (film: RealFilm) => void
+  readonly #changed: (film: MergedTimeline) => void
   readonly #openedAt: Millis
   /** Per tab: when the last watch request was sent, and since when the tab should report without a gap. */
   readonly #watches = new Map<TabId, { readonly at: Millis; readonly looking: number }>()
   readonly #lost = new Map<TabId, Millis>()
-  readonly #legacyReports: Reported
+  readonly #legacyReports: LegacyReports
   readonly #stop: () => void
   #cancelTick = (): void => {}
   #isIdle = false
 
   /** `changed` is called when the timeline has grown or was replaced. */
-  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (film: RealFilm) => void) {
+  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (film: MergedTimeline) => void) {
     this.#host = host
     this.#clock = clock
     this.#changed = changed
     this.#openedAt = clock.now()
-    this.film = new RealFilm(participantOf)
-    this.#legacyReports = new Reported(host)
+    this.film = new MergedTimeline(participantOf)
+    this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
     host.resting.use()
     this.#stop = host.watching.open((from, seen) => {
       const peer = host.routes.peer(from)
-      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.film.miss(from)
-      this.film.hear(from, seen, clock.now())
-      if (this.#isIdle && !host.resting.isResting) this.#tick()
+      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.film.markDisconnected(from)
+      this.film.handleReport(from, seen, clock.now())
+      if (this.#isIdle && !host.resting.isIdle) this.#tick()
     })
     this.#tick()
   }
@@ -75,9 +75,9 @@ export class RealTabs {
       else if (cluster !== null) this.#addLegacyReports(peer, cluster, now)
     }
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
-    this.film.look(now, peers)
+    this.film.tick(now, peers)
     this.#changed(this.film)
-    this.#isIdle = this.#host.resting.isResting
+    this.#isIdle = this.#host.resting.isIdle
     this.#cancelTick()
     this.#cancelTick = this.#clock.wake(now + (this.#isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
   }
@@ -98,20 +98,20 @@ export class RealTabs {
 
   #addLegacyReports(peer: PeerTab, cluster: ClusterId, now: Millis): void {
     this.#watches.set(peer.tab, { at: now, looking: this.#watchId(peer) })
-    this.film.hear(peer.tab, { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) }, now)
+    this.film.handleReport(peer.tab, { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) }, now)
   }
 
   #handleLostTabs(connected: ReadonlySet<TabId>, now: Millis): void {
     for (const tab of this.#watches.keys()) {
       if (connected.has(tab)) continue
       this.#watches.delete(tab)
-      this.film.miss(tab)
+      this.film.markDisconnected(tab)
       this.#lost.set(tab, now)
     }
     for (const [tab, at] of this.#lost) {
       const isFinal = now - at >= FINAL_AFTER_MS
       if (isFinal || connected.has(tab)) this.#lost.delete(tab)
-      if (!connected.has(tab) && now - at >= GONE_AFTER_MS) this.film.lose(tab, at, isFinal)
+      if (!connected.has(tab) && now - at >= GONE_AFTER_MS) this.film.markLost(tab, at, isFinal)
     }
   }
 }

@@ -8,7 +8,7 @@ import type { OpenList } from '../../tab/open-list.ts'
 /** Resend interval. A tab clears a fault that is not repeated within five seconds. */
 const RESEND_MS: Millis = 2_000
 
-export class RealFaults {
+export class LiveFaults {
   readonly #list: OpenList
   readonly #by: () => string
   readonly #faultyTabs = new Set<TabId>()
@@ -47,7 +47,7 @@ export class RealFaults {
     const { client, mesh, faults: own } = this.#list
     const { cluster, options } = client.host
     const by = this.#by()
-    if (tab === options.tab) own?.obey(faults, { tab, name: by })
+    if (tab === options.tab) own?.apply(faults, { tab, name: by })
     else if (cluster !== null) mesh.send(tab, encodeFaults({ cluster, by, ...faults }))
   }
 }
@@ -55,7 +55,7 @@ export class RealFaults {
 const NONE: TabFaults = { cut: [], paused: false, slow: 0, lose: 0 }
 
 /** The actions that clear all faults of these nodes. Partitions and message loss involve other nodes, so they are cleared for all. */
-export function deedsToFree(nodes: readonly NodeId[], frame: ClusterFrame): readonly UserAction[] {
+export function actionsToClearFaults(nodes: readonly NodeId[], frame: ClusterFrame): readonly UserAction[] {
   const paused = frame.nodes.filter(({ id, state }) => state === 'paused' && nodes.includes(id))
   const resumed = paused.map(({ id }): UserAction => ({ do: 'resume', node: id }))
   const isShared = frame.faults.some((fault) => fault.do === 'lose' || (fault.do === 'cut' && nodes.some((id) => concerns(fault, id))))

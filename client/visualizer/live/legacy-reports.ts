@@ -6,7 +6,7 @@ import { configurationOf } from '../../../shared/raft/node.ts'
 import type { Event } from '../../../shared/trace/types.ts'
 import type { NodeReport } from '../../../shared/wire/report.ts'
 
-export class Reported {
+export class LegacyReports {
   readonly #host: Pick<Host, 'reports' | 'main'>
   readonly #lastReports = new Map<NodeId, string>()
 

@@ -3,14 +3,14 @@ import { shifted } from '../../../shared/host/trace-recorder.ts'
 import type { TabId } from '../../../shared/host/ports.ts'
 import type { PeerTab } from '../../../shared/host/routes.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
-import { pictureAfter } from '../playback/apply-event.ts'
+import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
+import { frameAfter } from '../playback/apply-event.ts'
 import type { UserAction, Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 import type { SeenEvents } from '../../../shared/wire/trace-frames.ts'
 import { electionsOf, type Present, type TabEvents } from './past-elections.ts'
-import { inOrder } from './causal-order.ts'
-import { isWhole, newsIn, withWholeLogs } from './node-views.ts'
-import { endOf, nodesIn, unseenIn } from './silent-nodes.ts'
+import { inCausalOrder } from './causal-order.ts'
+import { isFullNodeView, unlessRedundant, mergeLogResets } from './node-views.ts'
+import { endOf, nodesIn, inferSilentNodes } from './silent-nodes.ts'
 
 /** The timeline stops waiting for a tab that has been silent for this long. */
 const REPORT_TIMEOUT_MS: Millis = 1_500
@@ -58,7 +58,7 @@ interface Reporter {
   readonly nodes: Set<NodeId>
 }
 
-export class RealFilm {
+export class MergedTimeline {
   readonly #participantOf: (node: NodeId) => Participant
   readonly #reporters = new Map<TabId, Reporter>()
   /** When each tab was first connected while the panel was open. */
@@ -72,7 +72,7 @@ export class RealFilm {
   #fresh: ReportedEvent[] = []
   /** The clock offset of each tab that the current timeline uses. */
   readonly #ahead = new Map<TabId, Millis>()
-  #timeline = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
+  #timeline = new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] })
   #needsRebuild = true
   /** The nodes of connected tabs. */
   #present: Present = { there: new Set(), awaited: new Set() }
@@ -93,8 +93,8 @@ export class RealFilm {
   }
 
   /** Takes a trace report from a tab. */
-  hear(tab: TabId, { of, until, events: told }: SeenEvents, now: Millis): void {
-    const events = withWholeLogs(told)
+  handleReport(tab: TabId, { of, until, events: told }: SeenEvents, now: Millis): void {
+    const events = mergeLogResets(told)
     // Until now, this tab's nodes were inferred from its peers' reports.
     if (!this.#reporters.has(tab)) this.#needsRebuild = true
     const reporter = this.#reporters.get(tab) ?? { ahead: -Infinity, until: 0, live: [], isHere: false, nodes: new Set<NodeId>() }
@@ -110,7 +110,7 @@ export class RealFilm {
       return
     }
     // Reports were lost while the tab was disconnected, so ignore further ones until a full node view arrives.
-    if (!reporter.isHere && !events.some((event) => event.is === 'turn' && isWhole(event.now))) return
+    if (!reporter.isHere && !events.some((event) => event.is === 'turn' && isFullNodeView(event.now))) return
     reporter.ahead = Math.max(reporter.ahead - DRIFT * (until - reporter.until), until - now)
     reporter.until = until
     const period = reporter.isHere ? reporter.live.at(-1) : undefined
@@ -123,7 +123,7 @@ export class RealFilm {
   }
 
   /** Advances the timeline as far as the connected tabs have reported. Call it periodically. */
-  look(now: Millis, peers: readonly PeerTab[]): void {
+  tick(now: Millis, peers: readonly PeerTab[]): void {
     this.#updatePresence(peers, now)
     this.#updateOffsets()
     let until = now
@@ -142,7 +142,8 @@ export class RealFilm {
     const there = nodesOf(peers)
     const awaited = nodesOf(peers.filter(({ tab }) => now < this.#firstConnectedAt.get(tab)! + HISTORY_WAIT_MS))
     // A node that left or is no longer awaited may now be inferred to be gone, so rebuild.
-    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node))) this.#needsRebuild = true
+    if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node)))
+      this.#needsRebuild = true
     this.#present = { there, awaited }
   }
 
@@ -172,7 +173,7 @@ export class RealFilm {
   }
 
   /** Marks a tab as disconnected. Its events from now on arrive later, from its election history. */
-  miss(tab: TabId): void {
+  markDisconnected(tab: TabId): void {
     const reporter = this.#reporters.get(tab)
     if (reporter !== undefined) reporter.isHere = false
   }
@@ -180,7 +181,7 @@ export class RealFilm {
   /**
    * Records that a tab has been disconnected since `missedAt`. Called again with `isFinal` once its peers have reported its last messages.
    */
-  lose(tab: TabId, missedAt: Millis, isFinal: boolean): void {
+  markLost(tab: TabId, missedAt: Millis, isFinal: boolean): void {
     const reporter = this.#reporters.get(tab)
     // The tab never reported, so it is known only from the messages that its peers received.
     if (reporter === undefined) this.#needsRebuild = true
@@ -189,7 +190,10 @@ export class RealFilm {
     this.#dropAssumed(tab)
     const since = reporter.until - this.#aheadOf(tab)
     const recent = [...this.#live.slice(-RECENT_EVENTS), ...this.#fresh].map((heard) => this.#timed(heard))
-    const heard = [...reporter.nodes].map((node): ReportedEvent => ({ tab: null, told: lostIn(recent, node, since, missedAt + IN_FLIGHT_MS) }))
+    const heard = [...reporter.nodes].map((node): ReportedEvent => ({
+      tab: null,
+      told: lostIn(recent, node, since, missedAt + IN_FLIGHT_MS),
+    }))
     this.#fresh.push(...heard)
     if (!isFinal) this.#provisional.set(tab, heard)
   }
@@ -218,8 +222,9 @@ export class RealFilm {
       this.#needsRebuild = true
     }
     const events = told.map(({ event }) => event)
-    if (this.#needsRebuild || events.some((event) => 'node' in event && !this.#participants.has(event.node)) || this.#isRenamed) this.#rebuild()
-    else this.#append(inOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
+    if (this.#needsRebuild || events.some((event) => 'node' in event && !this.#participants.has(event.node)) || this.#isRenamed)
+      this.#rebuild()
+    else this.#append(inCausalOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
   }
 
   #thinOut(now: Millis): void {
@@ -241,10 +246,10 @@ export class RealFilm {
     const known = new Set(past.map((event) => ('node' in event ? event.node : null)))
     // A node that has been gone since an earlier election must not reappear as an inferred silent node.
     const { there } = this.#present
-    const away = unseenIn(live, new Set([...nodesIn(live), ...there]), { later: there, awaited: there }).filter(
+    const away = inferSilentNodes(live, new Set([...nodesIn(live), ...there]), { later: there, awaited: there }).filter(
       (event) => event.is !== 'turn' || there.has(event.node) || !known.has(event.node),
     )
-    const events = inOrder([...past, ...away, ...live].toSorted((a, b) => a.at - b.at))
+    const events = inCausalOrder([...past, ...away, ...live].toSorted((a, b) => a.at - b.at))
     for (const event of events) if ('node' in event) this.#participants.set(event.node, this.#participantOf(event.node))
     // Sorted, so that the nodes have the same positions in every tab's panel.
     const crew = [...this.#participants.values()].toSorted(
@@ -256,9 +261,9 @@ export class RealFilm {
 
   #append(events: readonly Event[]): void {
     for (const event of events) {
-      const isFullView = event.is === 'turn' && isWhole(event.now)
-      const known = isFullView ? this.#timeline.pictureAt(event.at).nodes.find(({ id }) => id === event.node) : undefined
-      const news = newsIn(event, known)
+      const isFullView = event.is === 'turn' && isFullNodeView(event.now)
+      const known = isFullView ? this.#timeline.frameAt(event.at).nodes.find(({ id }) => id === event.node) : undefined
+      const news = unlessRedundant(event, known)
       if (news !== null) this.#timeline.add([news])
     }
   }
@@ -289,10 +294,10 @@ function openingOf(events: readonly Event[]): ClusterFrame {
   const first = new Map<NodeId, Event>()
   for (const event of events) {
     if (event.at > begins + OPENING_MS) break
-    if (event.is === 'turn' && isWhole(event.now) && !first.has(event.node)) first.set(event.node, event)
+    if (event.is === 'turn' && isFullNodeView(event.now) && !first.has(event.node)) first.set(event.node, event)
   }
   const there = [...first.entries()].toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([, event]) => event)
-  return { ...there.reduce(pictureAfter, blankPicture(begins)), at: begins }
+  return { ...there.reduce(frameAfter, blankFrame(begins)), at: begins }
 }
 
 // Thinning. Quiet periods consist of heartbeats and their replies. Old heartbeats are dropped unless they are close to another event.

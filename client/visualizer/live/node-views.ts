@@ -7,7 +7,7 @@ import type { Cell, DrawnNode, Event, NodeView } from '../../../shared/trace/typ
 type PartialView = Partial<NodeView>
 
 /** A full log arrives as two events, one that clears the old log and one with the entries. Merges each such pair. */
-export function withWholeLogs(events: readonly Event[]): readonly Event[] {
+export function mergeLogResets(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = []
   for (const event of events) {
     const last = joined.at(-1)
@@ -19,8 +19,8 @@ export function withWholeLogs(events: readonly Event[]): readonly Event[] {
 }
 
 /** Returns the event, or null if it is a full view that only repeats what is `known`. */
-export function newsIn(event: Event, known: DrawnNode | undefined): Event | null {
-  if (event.is !== 'turn' || !isWhole(event.now) || known === undefined || known.state === 'gone') return event
+export function unlessRedundant(event: Event, known: DrawnNode | undefined): Event | null {
+  if (event.is !== 'turn' || !isFullNodeView(event.now) || known === undefined || known.state === 'gone') return event
   const { log, ...rest } = event.now
   const isKnown = Object.entries(rest).every(([part, value]) => isSame(value, known[part as keyof NodeView]))
   return isKnown && hasLog(known, log) && event.heard.length + event.said.length === 0 ? null : event
@@ -30,7 +30,7 @@ function isEmptied({ now, heard, said }: Extract<Event, { is: 'turn' }>): boolea
   return now.log?.first === 1 && now.log.cells.length === 0 && heard.length + said.length === 0
 }
 
-export function isWhole(now: PartialView): now is NodeView {
+export function isFullNodeView(now: PartialView): now is NodeView {
   return now.voters !== undefined && now.role !== undefined && now.log !== undefined
 }
 

@@ -4,7 +4,7 @@ import type { TabId } from '../../../shared/host/ports.ts'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { Event } from '../../../shared/trace/types.ts'
-import { nodesIn, takenOverIn, unseenIn } from './silent-nodes.ts'
+import { nodesIn, inferAdoptedLeader, inferSilentNodes } from './silent-nodes.ts'
 
 /** Reports that are less than this far apart belong to the same election. */
 const ELECTION_GAP_MS: Millis = 500
@@ -46,7 +46,7 @@ export function electionsOf(reports: readonly TabEvents[], later: readonly Event
     .map(aligned)
     .toReversed()
     .flatMap((events) => {
-      const all = [...events, ...takenOverIn(events), ...unseenIn(events, nodesIn(events), { later: heard, awaited })]
+      const all = [...events, ...inferAdoptedLeader(events), ...inferSilentNodes(events, nodesIn(events), { later: heard, awaited })]
       for (const node of nodesIn(events.map(withoutVoters))) heard.add(node)
       return all
     })

@@ -1,8 +1,8 @@
 /** Infers the state of nodes that sent no report, such as a leader whose tab was closed or an absent voter, from their peers' reports. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
-import type { Event, TurnEvent, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
-import { isWhole } from './node-views.ts'
+import type { Event, StepEvent, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
+import { isFullNodeView } from './node-views.ts'
 
 /** Tiny offset that orders a node's end relative to its peers' events. */
 const EPSILON_MS: Millis = 0.1
@@ -18,7 +18,11 @@ interface LaterEvidence {
 }
 
 /** Synthesizes events for those `nodes` that have no step of their own in `events`. */
-export function unseenIn(events: readonly Event[], nodes: ReadonlySet<NodeId>, { later, awaited }: LaterEvidence): readonly Event[] {
+export function inferSilentNodes(
+  events: readonly Event[],
+  nodes: ReadonlySet<NodeId>,
+  { later, awaited }: LaterEvidence,
+): readonly Event[] {
   const steps = events.filter((event) => event.is === 'turn')
   if (steps.length === 0) return []
   const seen = new Set(steps.map(({ node }) => node))
@@ -36,10 +40,10 @@ export function unseenIn(events: readonly Event[], nodes: ReadonlySet<NodeId>, {
  * Synthesizes the end of a killed leader whose node was adopted during the election by another tab of its browser, which reports from then
  * on.
  */
-export function takenOverIn(events: readonly Event[]): readonly Event[] {
+export function inferAdoptedLeader(events: readonly Event[]): readonly Event[] {
   const steps = events.filter((event) => event.is === 'turn').toSorted((a, b) => a.at - b.at)
   const leader = steps.find(({ now }) => typeof now.leader === 'string')?.now.leader
-  const again = steps.find(({ node, now }) => node === leader && isWhole(now))
+  const again = steps.find(({ node, now }) => node === leader && isFullNodeView(now))
   const begins = steps[0]?.at ?? 0
   // A leader that was only partitioned is still leader in its first report.
   if (typeof leader !== 'string' || again === undefined || again.at < begins + ADOPTION_MIN_MS || again.now.role === 'leader') return []
@@ -57,7 +61,7 @@ export function nodesIn(events: readonly Event[]): ReadonlySet<NodeId> {
 const isFarewell = ({ type }: Pick<MessageSummary, 'type'>): boolean => type === 'Farewell'
 
 /** True if the node was leader, its peers elected another, and none received a message from it afterwards. */
-function wasReplaced(node: NodeId, steps: readonly TurnEvent[]): boolean {
+function wasReplaced(node: NodeId, steps: readonly StepEvent[]): boolean {
   const inOrder = steps.toSorted((a, b) => a.at - b.at)
   const chosenAt = inOrder.find(({ now }) => typeof now.leader === 'string' && now.leader !== node)?.at ?? Infinity
   const isHeardLater = inOrder.some(({ at, heard }) => at > chosenAt && heard.some(({ from }) => from === node))
@@ -85,8 +89,8 @@ function receivedFrom(node: NodeId, events: readonly Event[]): readonly { readon
  * Infers a node's view from its peers: a leader has at least its followers' log, and a connected node follows the same leader as the
  * others.
  */
-function inferView(node: NodeId, steps: readonly TurnEvent[], isConnected: boolean): NodeView {
-  const views = steps.map(({ now }) => now).filter(isWhole)
+function inferView(node: NodeId, steps: readonly StepEvent[], isConnected: boolean): NodeView {
+  const views = steps.map(({ now }) => now).filter(isFullNodeView)
   const followers = views.filter(({ leader }) => leader === node)
   const [longest] = (followers.length > 0 ? followers : views).toSorted((a, b) => lastOf(b) - lastOf(a))
   const [newest] = (followers.length > 0 ? followers : views).toSorted((a, b) => b.term - a.term)

@@ -5,24 +5,24 @@ import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { Sentence } from '../playback/narrator.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
-import { RealTabs } from './collector.ts'
-import type { Source, FilmStop } from '../source.ts'
-import { Story } from '../story.ts'
+import { TraceCollector } from './collector.ts'
+import type { Source, PlaybackStop } from '../source.ts'
+import { RecordingTranscript } from '../story.ts'
 
-export class RealSource implements Source {
-  readonly #collector: RealTabs
+export class LiveSource implements Source {
+  readonly #collector: TraceCollector
   #timeline = $state.raw<RecordingTimeline>()!
-  #story = $state.raw<Story>()!
+  #story = $state.raw<RecordingTranscript>()!
   #until = $state<Millis>(0)
   #isConstructed = false
 
   /** `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new object. */
   constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (isRebuilt: boolean) => void) {
-    this.#collector = new RealTabs(host, clock, participantOf, ({ film, until }) => {
+    this.#collector = new TraceCollector(host, clock, participantOf, ({ film, until }) => {
       const isRebuilt = this.#timeline !== film
       if (isRebuilt) {
         this.#timeline = film
-        this.#story = new Story(film, null)
+        this.#story = new RecordingTranscript(film, null)
       }
       this.#story.read()
       this.#until = until
@@ -46,7 +46,7 @@ export class RealSource implements Source {
   }
 
   /** A quiet period is one stop, however many heartbeats it has, so that Back reaches the event before it. */
-  readonly stops = $derived.by((): readonly FilmStop[] =>
+  readonly stops = $derived.by((): readonly PlaybackStop[] =>
     this.#read.stops.filter(({ sentence }, nth, all) => nth === 0 || sentence !== all[nth - 1]!.sentence),
   )
 

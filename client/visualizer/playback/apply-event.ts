@@ -1,12 +1,12 @@
 /** Applies an event to a `ClusterFrame`. Messages in flight are handled in timeline.ts, because they outlast the event. */
 import { doesVoteCount } from './queries.ts'
 import { CELLS_MAX, UNKNOWN_LOG } from '../../../shared/trace/node-view.ts'
-import type { Cell, UserAction, DrawnNode, Edit, Event, TurnEvent, ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
+import type { Cell, UserAction, DrawnNode, Edit, Event, StepEvent, ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 
 /** A frame holds at most this many of the newest edits. */
 const EDITS_MAX = 50
 
-export function pictureAfter(frame: ClusterFrame, event: Event): ClusterFrame {
+export function frameAfter(frame: ClusterFrame, event: Event): ClusterFrame {
   const { at } = event
   switch (event.is) {
     case 'turn':
@@ -35,7 +35,7 @@ const UNSEEN: NodeView = {
   voters: [],
 }
 
-function afterStep(frame: ClusterFrame, { at, node: id, now }: TurnEvent): ClusterFrame {
+function afterStep(frame: ClusterFrame, { at, node: id, now }: StepEvent): ClusterFrame {
   const known = frame.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
   const { votes, voters } = { ...before, ...now }

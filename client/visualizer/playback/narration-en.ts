@@ -5,7 +5,7 @@
 import type { Cell } from '../../../shared/trace/types.ts'
 
 /** Why a node asks for votes. */
-export type Why =
+export type CampaignReason =
   | { readonly is: 'no-leader' | 'never-heard' | 'told' | 'would-win' }
   | { readonly is: 'did-not-win'; readonly term: number; readonly ms: number }
   | { readonly is: 'silence'; readonly ms: number }
@@ -13,7 +13,7 @@ export type Why =
   | { readonly is: 'leader-gone'; readonly name: string }
 
 /** Why a node does not vote for another. */
-export type WhyNot =
+export type VoteRefusalReason =
   | { readonly is: 'later-term' | 'own-vote'; readonly term: number }
   | { readonly is: 'other-vote'; readonly term: number; readonly name: string }
   | { readonly is: 'newer-log' }
@@ -25,13 +25,13 @@ const WHY = {
   'would-win': 'hears that a majority would vote for it',
 } as const
 
-function why(reason: Why): string {
+function why(reason: CampaignReason): string {
   if (reason.is === 'did-not-win') return `did not win term ${reason.term} within ${reason.ms} ms`
   if (reason.is === 'silence') return `heard no leader for ${reason.ms} ms`
   return reason.is === 'leader-gone' ? `was told that ${reason.name} is gone` : WHY[reason.is]
 }
 
-function whyNot(reason: WhyNot): string {
+function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
       return `it is in term ${reason.term} already`
@@ -76,14 +76,14 @@ export const ENGLISH = {
     isGone: (who: string) => `${who} is gone.`,
     isBack: (who: string, term: number) => `${who} is back, as a follower in term ${term}.`,
     handsOver: (who: string, to: string) => `${who} asks ${to} to lead next.`,
-    asksForVotes: (who: string, reason: Why, term: number) => `${who} ${why(reason)}. It asks for votes, term ${term}.`,
-    asksWhether: (who: string, reason: Why, term: number) => `${who} ${why(reason)}. It asks whether it could win term ${term}.`,
+    asksForVotes: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It asks for votes, term ${term}.`,
+    asksWhether: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It asks whether it could win term ${term}.`,
     asksAgain: (who: string, term: number) => `A majority has not said yes to ${who}. It asks again whether it could win term ${term}.`,
     votes: (who: string, areMany: boolean, candidate: string, term: number) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, term ${term}.`,
     votesInVain: (who: string, areMany: boolean, candidate: string) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'votes of learners do' : 'the vote of a learner does'} not count.`,
-    refuses: (who: string, candidate: string, reason: WhyNot) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
+    refuses: (who: string, candidate: string, reason: VoteRefusalReason) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
     /** `leaderlessMs`: how long the cluster had no leader, or null if unknown. */
     leads: (who: string, votes: number, voters: number, term: number, leaderlessMs: number | null) =>
       `${who} has ${votes} of ${voters} votes. It leads term ${term}.${leaderlessMs === null ? '' : ` Nobody had led for ${leaderlessMs} ms.`}`,
@@ -220,4 +220,4 @@ export const ENGLISH = {
 }
 
 /** The narration dictionary of one language. */
-export type Says = typeof ENGLISH
+export type NarrationTexts = typeof ENGLISH

@@ -1,9 +1,9 @@
 /** Narrates a recording, with one sentence per notable event. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
-import { ENGLISH, type Says } from './narration-en.ts'
+import { ENGLISH, type NarrationTexts } from './narration-en.ts'
 import { namesOf } from './node-names.ts'
 import type { NodeNames } from './node-names.ts'
-import { pictureAfter } from './apply-event.ts'
+import { frameAfter } from './apply-event.ts'
 import { NotableEvents } from './notable-events.ts'
 import type { Fact } from './notable-events.ts'
 import type { Event, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
@@ -24,14 +24,14 @@ const MERGE_WINDOW_MS: Millis = 40
 export class Narrator {
   readonly #participants: readonly Participant[]
   readonly #names: NodeNames
-  readonly #texts: Says
+  readonly #texts: NarrationTexts
   readonly #notableEvents: NotableEvents
   readonly #sentences: Sentence[] = []
   #frame: ClusterFrame
   /** The facts that make up the last sentence. */
   #parts: readonly Fact[] = []
 
-  constructor(participants: readonly Participant[], from: ClusterFrame, texts: Says = ENGLISH) {
+  constructor(participants: readonly Participant[], from: ClusterFrame, texts: NarrationTexts = ENGLISH) {
     this.#participants = participants
     this.#texts = texts
     this.#names = namesOf(participants, texts)
@@ -45,10 +45,10 @@ export class Narrator {
   }
 
   /** Takes the next event. Events must arrive in time order. */
-  hear(event: Event): void {
+  handleEvent(event: Event): void {
     const before = this.#frame
-    this.#frame = pictureAfter(before, event)
-    for (const fact of this.#notableEvents.see(before, event, this.#frame)) this.#addFact(fact, event.at)
+    this.#frame = frameAfter(before, event)
+    for (const fact of this.#notableEvents.factsOf(before, event, this.#frame)) this.#addFact(fact, event.at)
   }
 
   #addFact(fact: Fact, at: Millis): void {

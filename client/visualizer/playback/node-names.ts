@@ -1,12 +1,12 @@
 /** Display names for nodes in the narration. */
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { ENGLISH, type Says } from './narration-en.ts'
+import { ENGLISH, type NarrationTexts } from './narration-en.ts'
 import type { Participant } from '../../../shared/trace/types.ts'
 
 export type NodeNames = (node: NodeId) => string
 
 /** Names each node after its person. Several tabs of one person are numbered, and so are unnamed nodes. */
-export function namesOf(participants: readonly Participant[], texts: Says = ENGLISH): NodeNames {
+export function namesOf(participants: readonly Participant[], texts: NarrationTexts = ENGLISH): NodeNames {
   const named = new Map<NodeId, string>()
   for (const [k, { node, person, name }] of participants.entries()) {
     const own = participants.filter((other) => other.person === person && other.name === name)

@@ -1,11 +1,11 @@
 /** Decides which events deserve a sentence, by comparing the frames before and after each. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { doesVoteCount, isCut, nodeIn } from './queries.ts'
-import type { Says, Why, WhyNot } from './narration-en.ts'
+import type { NarrationTexts, CampaignReason, VoteRefusalReason } from './narration-en.ts'
 import type { NodeNames } from './node-names.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
-import { isPortrait } from '../../../shared/trace/node-view.ts'
-import type { DrawnNode, Event, TurnEvent, MessageSummary, ClusterFrame, UserAction, Cell } from '../../../shared/trace/types.ts'
+import { isFullState } from '../../../shared/trace/node-view.ts'
+import type { DrawnNode, Event, StepEvent, MessageSummary, ClusterFrame, UserAction, Cell } from '../../../shared/trace/types.ts'
 
 export interface Fact {
   /** `elected`: a new leader. `leader`: a leader stepping down, or the opening frame. `heartbeat`: a routine round of heartbeats. */
@@ -20,7 +20,7 @@ export interface Fact {
 
 /** One step of a node, with its state before (`was`) and after (`is`). */
 interface ObservedStep {
-  readonly turn: TurnEvent
+  readonly turn: StepEvent
   readonly was: DrawnNode
   readonly is: DrawnNode
   readonly picture: ClusterFrame
@@ -34,9 +34,9 @@ const EARLY_MS: Millis = 5
 
 export class NotableEvents {
   readonly #names: NodeNames
-  readonly #texts: Says
+  readonly #texts: NarrationTexts
   /** Why each candidate campaigns. */
-  readonly #campaignReasons = new Map<NodeId, Why>()
+  readonly #campaignReasons = new Map<NodeId, CampaignReason>()
   /** When each node last received a message from its leader. */
   readonly #leaderContactAt = new Map<NodeId, Millis>()
   /** The last time at which any node was leader. */
@@ -54,12 +54,12 @@ export class NotableEvents {
   /** The node that the last user action stopped. That action's sentence already covers its `gone` event. */
   #stoppedNode: NodeId | null = null
 
-  constructor(names: NodeNames, texts: Says) {
+  constructor(names: NodeNames, texts: NarrationTexts) {
     this.#names = names
     this.#texts = texts
   }
 
-  see(before: ClusterFrame, event: Event, after: ClusterFrame): readonly Fact[] {
+  factsOf(before: ClusterFrame, event: Event, after: ClusterFrame): readonly Fact[] {
     if (before.nodes.some(({ role, state }) => role === 'leader' && state === 'up')) this.#lastLeaderAt = event.at
     switch (event.is) {
       case 'turn': {
@@ -88,7 +88,8 @@ export class NotableEvents {
     if (is.state === 'gone') return []
     if (was.state === 'gone') {
       // A restarted node has lost its volatile state.
-      for (const known of [this.#campaignReasons, this.#leaderContactAt, this.#lost, this.#failedPreVotes, this.#storing, this.#followed]) known.delete(is.id)
+      for (const known of [this.#campaignReasons, this.#leaderContactAt, this.#lost, this.#failedPreVotes, this.#storing, this.#followed])
+        known.delete(is.id)
       return [factFor('deed', is.id, (who) => this.#texts.turns.isBack(who, is.term))]
     }
     const why = this.#campaignReason(step)
@@ -101,7 +102,7 @@ export class NotableEvents {
     if (hasLeaderContact) this.#lost.delete(is.id)
     else if (was.leader !== null && (wasTimeoutShortened(step) || hasFarewellFrom(was.leader, step.turn))) this.#lost.set(is.id, was.leader)
     // A full node view shows state from before tracing began, not changes, so it is not narrated.
-    if (isPortrait(step.turn)) return []
+    if (isFullState(step.turn)) return []
     return [...this.#election(step), ...this.#roles(step), ...this.#log(step), ...this.#heartbeats(step)]
   }
 
@@ -143,7 +144,7 @@ export class NotableEvents {
   }
 
   /** Why the node starts a vote or pre-vote in this step. Null if it does not. */
-  #campaignReason({ turn, was, is }: ObservedStep): Why | null {
+  #campaignReason({ turn, was, is }: ObservedStep): CampaignReason | null {
     const waited = Math.round(turn.at - was.timerSince)
     // Not `waited`: a timer that was reset because a tab is gone does not show how long the leader was silent.
     const silence = this.#silenceOf(was, turn.at)
@@ -155,7 +156,7 @@ export class NotableEvents {
     return was.role === 'pre-candidate' ? { is: 'would-win' } : silence
   }
 
-  #silenceOf({ id, leader, timerSince, deadline }: DrawnNode, at: Millis): Why {
+  #silenceOf({ id, leader, timerSince, deadline }: DrawnNode, at: Millis): CampaignReason {
     const lost = this.#lost.get(id) ?? (deadline !== null && at < deadline - EARLY_MS ? leader : null)
     if (lost !== null) return { is: 'leader-gone', name: this.#names(lost) }
     const since = this.#leaderContactAt.get(id) ?? (leader === null ? null : timerSince)
@@ -166,7 +167,7 @@ export class NotableEvents {
     return ms === 0 ? { is: 'never-heard' } : { is: 'silence', ms }
   }
 
-  #refusalReason({ to, key }: MessageSummary, is: DrawnNode): WhyNot {
+  #refusalReason({ to, key }: MessageSummary, is: DrawnNode): VoteRefusalReason {
     if (is.term > Number(key)) return { is: 'later-term', term: is.term }
     if (is.votedFor === is.id) return { is: 'own-vote', term: is.term }
     if (is.votedFor !== null && is.votedFor !== to) return { is: 'other-vote', term: is.term, name: this.#names(is.votedFor) }
@@ -213,7 +214,9 @@ export class NotableEvents {
     if (is.role === 'leader' && written !== null) facts.push(factFor('log', is.id, (who) => log.writes(who, written, is.voters.length > 1)))
     const storing = turn.heard.findLast(({ type, entries }) => type === 'AppendEntries' && entries > 0)
     if (storing !== undefined) this.#storing.set(is.id, sentAt(storing))
-    const stored = turn.said.some((message) => message.type === 'AppendEntriesReply' && message.yes && sentAt(message) === this.#storing.get(is.id))
+    const stored = turn.said.some(
+      (message) => message.type === 'AppendEntriesReply' && message.yes && sentAt(message) === this.#storing.get(is.id),
+    )
     if (stored) {
       this.#storing.delete(is.id)
       const quotedEdits = quoted(editTexts(is.log.cells.slice(Math.max(0, is.commitIndex + 1 - is.log.first))), this.#texts)
@@ -276,7 +279,7 @@ function wasTimeoutShortened({ turn, was, is }: ObservedStep): boolean {
 }
 
 /** True if this step received the leader's farewell, after which the node waits only for its slot as a successor. */
-function hasFarewellFrom(leader: NodeId, { heard }: TurnEvent): boolean {
+function hasFarewellFrom(leader: NodeId, { heard }: StepEvent): boolean {
   return heard.some(({ type, from }) => type === 'Farewell' && from === leader)
 }
 
@@ -293,7 +296,7 @@ function factFor(kind: Fact['kind'], node: NodeId, say: Fact['say']): Fact {
 function describeAction(
   action: Exclude<UserAction, { do: 'add' }>,
   names: NodeNames,
-  texts: Says,
+  texts: NarrationTexts,
 ): { readonly nodes: readonly NodeId[]; readonly text: string } {
   const all = (nodes: readonly NodeId[]): string => texts.list(nodes.map(names))
   switch (action.do) {
@@ -327,7 +330,7 @@ function editTexts(cells: readonly Cell[]): readonly string[] {
 }
 
 /** Quotes edits for a sentence. Null if there are none. The texts may be empty, because recordings can be saved without them. */
-function quoted(texts: readonly string[], says: Says): string | null {
+function quoted(texts: readonly string[], says: NarrationTexts): string | null {
   return texts[0] === undefined ? null : says.edit(texts[0], texts.length)
 }
 

@@ -32,7 +32,7 @@ export function doAllFollow(frame: ClusterFrame): boolean {
 }
 
 /** True if all running nodes follow the leader and have committed their whole log. */
-export function isCalm(frame: ClusterFrame): boolean {
+export function isSettledCluster(frame: ClusterFrame): boolean {
   const isSettled = ({ state, commitIndex, log }: DrawnNode): boolean => state !== 'up' || commitIndex === log.first + log.cells.length - 1
   return doAllFollow(frame) && frame.nodes.every(isSettled)
 }
@@ -57,7 +57,7 @@ export function editsSince(frame: ClusterFrame, began: ClusterFrame): readonly E
 }
 
 /** True if the edit is in this node's log. */
-export function holds({ log }: DrawnNode, { id }: Edit): boolean {
+export function hasEdit({ log }: DrawnNode, { id }: Edit): boolean {
   return log.cells.some(({ edit }) => edit === id)
 }
 
@@ -90,7 +90,7 @@ export function sideOf({ nodes, faults }: ClusterFrame, id: NodeId): readonly No
 }
 
 /** True if the given nodes can all reach each other. */
-export function isWhole(frame: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
+export function areConnected(frame: ClusterFrame, [first, ...rest]: readonly NodeId[]): boolean {
   return first !== undefined && rest.every((node) => sideOf(frame, first).includes(node))
 }
 

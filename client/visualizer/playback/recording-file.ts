@@ -32,7 +32,7 @@ export function readRecording(text: string): OpenedRecording {
 }
 
 /** Removes all user-typed content: item texts and names. */
-export function withoutWords(recording: Recording): Recording {
+export function anonymizeRecording(recording: Recording): Recording {
   const people = recording.crew.map(({ person }) => person)
   const crew = recording.crew.map(({ node, person }) => ({ node, person: `${people.indexOf(person)}`, name: '' }))
   // Apart from names, all user-typed content is in fields named `text`.

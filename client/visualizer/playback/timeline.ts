@@ -1,7 +1,7 @@
 /** A growing recording with fast random access to the frame at any time. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { nameOf } from '../../../shared/trace/message-summary.ts'
-import { pictureAfter } from './apply-event.ts'
+import { frameAfter } from './apply-event.ts'
 import type { Event, Flight, MessageSummary, ClusterFrame, Recording, Participant } from '../../../shared/trace/types.ts'
 
 /** Above this many events, the oldest are folded into the first frame. */
@@ -93,7 +93,7 @@ export class RecordingTimeline {
   }
 
   /** The frame at `at`, including events at exactly that time. Before the start it is the first frame. */
-  pictureAt(at: Millis): ClusterFrame {
+  frameAt(at: Millis): ClusterFrame {
     if (at < this.#from.at) return this.#from
     const count = this.#countUpTo(at)
     return { ...this.#after(count), at, flights: this.#flightsAt(at) }
@@ -101,7 +101,7 @@ export class RecordingTimeline {
 
   /** Drops all events up to `at`, and makes the frame at that time the first one. */
   foldTo(at: Millis): void {
-    const from = this.pictureAt(at)
+    const from = this.frameAt(at)
     const folded = this.#countUpTo(at)
     this.#events = this.#events.slice(folded)
     this.#folded += folded
@@ -152,7 +152,7 @@ export class RecordingTimeline {
     if (this.#last.count <= count && this.#last.count > done) [done, frame] = [this.#last.count, this.#last.picture]
     for (; done < count; done++) {
       if (done === this.#keyframes.length * KEYFRAME_INTERVAL) this.#keyframes.push(frame)
-      frame = this.#inOrder(pictureAfter(frame, this.#events[done]!), frame)
+      frame = this.#inOrder(frameAfter(frame, this.#events[done]!), frame)
     }
     this.#last = { count, picture: frame }
     return frame
@@ -200,13 +200,13 @@ const timelines = new WeakMap<Recording, RecordingTimeline>()
  * The frame at `at`, including events at exactly that time. Before the first event it is `from`. Repeated calls are fast in any order,
  * because a timeline is cached per recording.
  */
-export function pictureAt(recording: Recording, at: Millis): ClusterFrame {
+export function frameAt(recording: Recording, at: Millis): ClusterFrame {
   const timeline = timelines.get(recording) ?? new RecordingTimeline(recording)
   timelines.set(recording, timeline)
-  return timeline.pictureAt(at)
+  return timeline.frameAt(at)
 }
 
 /** A frame without nodes. */
-export function blankPicture(at: Millis): ClusterFrame {
+export function blankFrame(at: Millis): ClusterFrame {
   return { at, nodes: [], flights: [], edits: [], faults: [] }
 }

@@ -1,13 +1,13 @@
 /** Searches for a seed with which a scenario unfolds as its texts describe. */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { isCalm } from '../playback/queries.ts'
+import { isSettledCluster } from '../playback/queries.ts'
 import { stagesOf } from './scenario-progress.ts'
 import type { Scenario } from './scenario-steps.ts'
-import { PracticeSimulation, withDeeds } from './simulation.ts'
+import { PracticeSimulation, withActions } from './simulation.ts'
 import type { Practice } from './simulation.ts'
 
 /** The run's parameters, and the time at which the scenario starts. */
-export interface Beginning {
+export interface ScenarioStart {
   readonly practice: Practice
   readonly at: Millis
 }
@@ -24,7 +24,7 @@ const TRIAL_MS: Millis = 450
  * Tries seeds starting at `from`. About one run in fifty has a split vote, so that search takes about a second. Returns null if the
  * scenario cannot happen under these rules.
  */
-export async function findSeed(scenario: Scenario, rules: Practice['rules'], from = 1): Promise<Beginning | null> {
+export async function findSeed(scenario: Scenario, rules: Practice['rules'], from = 1): Promise<ScenarioStart | null> {
   if (scenario.isOnlyOnPaper === true && rules !== 'paper') return null
   for (let seed = from; seed < from + SEEDS_MAX; seed++) {
     const practice = practiceOf(scenario, rules, seed)
@@ -42,16 +42,16 @@ export function practiceOf({ nodes, keeper }: Scenario, rules: Practice['rules']
 async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Millis | null> {
   const simulation = await PracticeSimulation.begin(practice)
   const { film } = simulation
-  if (scenario.mayCome?.(film.pictureAt(film.begins)) === false) return null
+  if (scenario.mayCome?.(film.frameAt(film.begins)) === false) return null
   for (let until = CHECK_MS; until < TIMEOUT_MS; until += CHECK_MS) {
     await simulation.runTo(until)
-    const settled = film.events.find(({ at }) => isCalm(film.pictureAt(at)))
+    const settled = film.events.find(({ at }) => isSettledCluster(film.frameAt(at)))
     if (settled === undefined) continue
     if (scenario.begins === 'with a leader') return (await passesTrial(scenario, simulation, settled.at)) ? settled.at : null
     // The cluster has settled, so a scenario that needs no user action must be complete.
     const stages = stagesOf(scenario, film.recording, film.begins)
     const isComplete = stages.length === scenario.steps.length
-    return isComplete && scenario.isLucky?.(film.pictureAt(stages.at(-1)!.since)) !== false ? film.begins : null
+    return isComplete && scenario.isLucky?.(film.frameAt(stages.at(-1)!.since)) !== false ? film.begins : null
   }
   return null
 }
@@ -60,8 +60,8 @@ async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Mill
 async function passesTrial(scenario: Scenario, { practice, film }: PracticeSimulation, at: Millis): Promise<boolean> {
   if (scenario.isLucky === undefined) return true
   const [first] = stagesOf(scenario, film.recording, at)
-  const trial = await PracticeSimulation.begin(withDeeds(practice, at, first?.offers[0]?.deeds ?? []))
+  const trial = await PracticeSimulation.begin(withActions(practice, at, first?.offers[0]?.deeds ?? []))
   const end = at + TRIAL_MS
   await trial.runTo(end)
-  return scenario.isLucky(trial.film.pictureAt(end))
+  return scenario.isLucky(trial.film.frameAt(end))
 }

@@ -1,8 +1,8 @@
 /** One run of a scenario: its current step, the actions that the step asks for, and what Next does. */
 import type { Millis } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
-import type { Stage } from './scenario-progress.ts'
-import type { LessonButton, Scenario } from './scenario-steps.ts'
+import type { ReachedStep } from './scenario-progress.ts'
+import type { StepButton, Scenario } from './scenario-steps.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import { Playhead } from '../playhead.svelte.ts'
 import { PracticeSource } from './source.svelte.ts'
@@ -28,9 +28,9 @@ export class Run {
   }
 
   /** The scenario's current step. */
-  readonly chapter = $derived.by((): Stage => this.source.chapterAt(this.playhead.stop))
+  readonly chapter = $derived.by((): ReachedStep => this.source.chapterAt(this.playhead.stop))
 
-  readonly offers = $derived.by((): readonly (LessonButton & { readonly done: boolean })[] =>
+  readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
       done: this.#isPending(offer) || wasDone(this.source.film, offer.deeds, this.chapter.since, this.playhead.at),
@@ -59,7 +59,7 @@ export class Run {
     this.source.do(this.playhead.at, actions)
   }
 
-  #isPending({ deeds: actions }: LessonButton): boolean {
+  #isPending({ deeds: actions }: StepButton): boolean {
     const last = this.#last
     if (last === null || last.at < this.chapter.since || last.at >= this.playhead.at) return false
     return JSON.stringify(last.deeds) === JSON.stringify(actions)

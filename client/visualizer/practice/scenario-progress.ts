@@ -1,34 +1,34 @@
 /** The progress of a scenario within one recording. */
 import type { Millis } from '../../../shared/raft/types.ts'
 import { RecordingTimeline } from '../playback/timeline.ts'
-import { ENGLISH, type Says } from '../playback/narration-en.ts'
+import { ENGLISH, type NarrationTexts } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
-import { pictureAfter } from '../playback/apply-event.ts'
-import type { LessonButton, Scenario, Scene, ScenarioStep } from './scenario-steps.ts'
+import { frameAfter } from '../playback/apply-event.ts'
+import type { StepButton, Scenario, StepContext, ScenarioStep } from './scenario-steps.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A scenario step that has been reached, and when. */
-export interface Stage {
+export interface ReachedStep {
   readonly since: Millis
   /** The index of this step in the scenario, from 0. */
   readonly nth: number
   readonly text: string
-  readonly offers: readonly LessonButton[]
+  readonly offers: readonly StepButton[]
   /** This is the scenario's last step. */
   readonly isLast: boolean
 }
 
 /** Advances through a scenario's steps as events arrive. When a step's condition holds, the next step begins. */
-export class Lesson {
+export class ScenarioProgress {
   readonly #steps: readonly ScenarioStep[]
   readonly #name: NodeNames
-  readonly #texts: Says
+  readonly #texts: NarrationTexts
   readonly #began: ClusterFrame
-  readonly #stages: Stage[] = []
+  readonly #stages: ReachedStep[] = []
   #actions: readonly UserAction[] = []
   #frame: ClusterFrame
 
-  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, texts: Says = ENGLISH) {
+  constructor(steps: readonly ScenarioStep[], name: NodeNames, began: ClusterFrame, texts: NarrationTexts = ENGLISH) {
     this.#steps = steps
     this.#texts = texts
     this.#name = name
@@ -39,13 +39,13 @@ export class Lesson {
   }
 
   /** The steps reached so far. The first begins immediately, and several may have the same time. */
-  get stages(): readonly Stage[] {
+  get stages(): readonly ReachedStep[] {
     return this.#stages
   }
 
   /** Takes the next event. Events must arrive in time order. */
-  hear(event: Event): void {
-    this.#frame = pictureAfter(this.#frame, event)
+  handleEvent(event: Event): void {
+    this.#frame = frameAfter(this.#frame, event)
     if (event.is === 'deed') this.#actions = [...this.#actions, event.deed]
     this.#advance()
   }
@@ -64,15 +64,15 @@ export class Lesson {
     this.#stages.push({ since: this.#frame.at, nth, text, offers, isLast: step?.until === undefined })
   }
 
-  #context(): Scene {
+  #context(): StepContext {
     return { now: this.#frame, began: this.#began, deeds: this.#actions, name: this.#name, says: this.#texts }
   }
 }
 
 /** The steps that a scenario starting at `began` reaches in this recording. */
-export function stagesOf({ steps }: Scenario, recording: Recording, began: Millis): readonly Stage[] {
+export function stagesOf({ steps }: Scenario, recording: Recording, began: Millis): readonly ReachedStep[] {
   const timeline = new RecordingTimeline(recording)
-  const progress = new Lesson(steps, namesOf(recording.crew), timeline.pictureAt(began))
-  for (const event of timeline.events) if (event.at > began) progress.hear(event)
+  const progress = new ScenarioProgress(steps, namesOf(recording.crew), timeline.frameAt(began))
+  for (const event of timeline.events) if (event.at > began) progress.handleEvent(event)
   return progress.stages
 }

@@ -1,32 +1,32 @@
 /** The types of scenarios and their steps, and the conditions and buttons that several scenarios share. */
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
-import type { Says } from '../playback/narration-en.ts'
+import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
 import type { UserAction, DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
-export interface Scene {
+export interface StepContext {
   readonly now: ClusterFrame
   /** The frame at the start of the scenario. */
   readonly began: ClusterFrame
   /** The user's actions since the start. */
   readonly deeds: readonly UserAction[]
   readonly name: NodeNames
-  readonly says: Says
+  readonly says: NarrationTexts
 }
 
 /** A button that does what the step asks for. The step also advances if its condition is met in another way. */
-export interface LessonButton {
+export interface StepButton {
   readonly label: string
   readonly deeds: readonly UserAction[]
 }
 
 export interface ScenarioStep {
-  readonly text: (context: Scene) => string
-  readonly offers?: (context: Scene) => readonly LessonButton[]
+  readonly text: (context: StepContext) => string
+  readonly offers?: (context: StepContext) => readonly StepButton[]
   /** When this holds, the next step begins. The last step has none. A step whose condition already holds is skipped. */
-  readonly until?: (context: Scene) => boolean
+  readonly until?: (context: StepContext) => boolean
 }
 
 export interface Scenario {
@@ -49,17 +49,17 @@ export interface Scenario {
 }
 
 /** The node that led when the scenario began, in its current state. */
-export function oldLeader({ now, began }: Scene): DrawnNode | null {
+export function oldLeader({ now, began }: StepContext): DrawnNode | null {
   return nodeIn(now, leaderIn(began)?.id ?? null)
 }
 
 /** True if there is a leader with a later term than the initial leader's. */
-export function hasSuccessor({ now, began }: Scene): boolean {
+export function hasSuccessor({ now, began }: StepContext): boolean {
   return isLater(leaderIn(now), leaderIn(began))
 }
 
 /** True if there is a candidate with a later term than the initial leader's. */
-export function hasChallenger({ now, began }: Scene): boolean {
+export function hasChallenger({ now, began }: StepContext): boolean {
   return isLater(candidateIn(now), leaderIn(began))
 }
 
@@ -68,18 +68,18 @@ function isLater(one: DrawnNode | null, other: DrawnNode | null): boolean {
 }
 
 /** True if the initial leader is the current leader. */
-export function doesOldLead(context: Scene): boolean {
+export function doesOldLead(context: StepContext): boolean {
   const leader = leaderIn(context.now)
   return leader !== null && leader.id === oldLeader(context)?.id
 }
 
 /** True if the initial leader is not running, or cannot reach a majority. */
-export function isOldAway(context: Scene): boolean {
+export function isOldAway(context: StepContext): boolean {
   const old = oldLeader(context)
   return old?.state !== 'up' || !isMajority(context.now, sideOf(context.now, old.id))
 }
 
-export function isOldFollowing(context: Scene): boolean {
+export function isOldFollowing(context: StepContext): boolean {
   const [leader, old] = [leaderIn(context.now), oldLeader(context)]
   return leader !== null && old?.state === 'up' && old.id !== leader.id && old.leader === leader.id
 }
@@ -89,20 +89,20 @@ export function isMajority({ nodes }: ClusterFrame, some: readonly NodeId[]): bo
 }
 
 /** True if `has` holds for any edit submitted since the scenario began. */
-export function isSeen({ now, began }: Scene, has: (edit: Edit) => boolean): boolean {
+export function someEdit({ now, began }: StepContext, has: (edit: Edit) => boolean): boolean {
   return editsSince(now, began).some(has)
 }
 
-export function called({ name, says }: Pick<Scene, 'name' | 'says'>, node: DrawnNode | null): string {
+export function displayName({ name, says }: Pick<StepContext, 'name' | 'says'>, node: DrawnNode | null): string {
   return node === null ? says.nobody : name(node.id)
 }
 
-export function add({ says }: Scene, text: string, node: DrawnNode | null | undefined): LessonButton {
+export function addButton({ says }: StepContext, text: string, node: DrawnNode | null | undefined): StepButton {
   return { label: says.offers.add(text), deeds: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
 /** The button that makes the node reachable again: mend, resume or restart. */
-export function bringBack({ says, name }: Scene, node: DrawnNode | null): readonly LessonButton[] {
+export function restoreButtons({ says, name }: StepContext, node: DrawnNode | null): readonly StepButton[] {
   if (node === null) return []
   if (node.state === 'up') return [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }]
   const act = node.state === 'paused' ? 'resume' : 'open'

@@ -5,8 +5,8 @@ import {
   doAllFollow,
   doLogsAgree,
   editsSince,
-  holds,
-  isWhole,
+  hasEdit,
+  areConnected,
   knowsCommitted,
   latestTerm,
   leaderIn,
@@ -16,20 +16,20 @@ import {
   votesIn,
 } from '../playback/queries.ts'
 import {
-  add,
-  bringBack,
-  called,
+  addButton,
+  restoreButtons,
+  displayName,
   doesOldLead,
   hasChallenger,
   hasSuccessor,
   isMajority,
   isOldAway,
   isOldFollowing,
-  isSeen,
+  someEdit,
   oldLeader,
-  type LessonButton,
+  type StepButton,
   type Scenario,
-  type Scene,
+  type StepContext,
 } from './scenario-steps.ts'
 import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
@@ -48,7 +48,7 @@ const ELECTION: Scenario = {
       until: ({ now }) => candidateIn(now) !== null,
     },
     {
-      text: (context) => context.says.election.candidate(called(context, candidateIn(context.now)), latestTerm(context.now)),
+      text: (context) => context.says.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
       until: ({ now }) => [...votesIn(now).values()].some((voters) => voters.length > 1),
     },
     {
@@ -56,7 +56,7 @@ const ELECTION: Scenario = {
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
-      text: (context) => context.says.election.leader(called(context, leaderIn(context.now))),
+      text: (context) => context.says.election.leader(displayName(context, leaderIn(context.now))),
       until: ({ now }) => doAllFollow(now),
     },
     { text: ({ says }) => says.election.heartbeats },
@@ -71,35 +71,36 @@ const ONE_EDIT: Scenario = {
     {
       text: ({ says }) => says.oneEdit.add,
       offers: (context) => [
-        add(
+        addButton(
           context,
           'Rope',
           context.now.nodes.find(({ role, state }) => role === 'follower' && state === 'up'),
         ),
       ],
       // The leader's own edits need no message.
-      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || holds(leader, edit))),
+      until: (context) =>
+        someEdit(context, (edit) => isAtLeader(context.now, edit, (leader) => edit.askedOf !== leader.id || hasEdit(leader, edit))),
     },
     {
       text: (context) => {
         const leader = leaderIn(context.now)
         const sent = editsSince(context.now, context.began).find(({ askedOf }) => askedOf !== leader?.id)
-        return context.says.oneEdit.sends(called(context, nodeIn(context.now, sent?.askedOf ?? null)), called(context, leader))
+        return context.says.oneEdit.sends(displayName(context, nodeIn(context.now, sent?.askedOf ?? null)), displayName(context, leader))
       },
-      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, holds)),
+      until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, hasEdit)),
     },
     {
-      text: (context) => context.says.oneEdit.written(called(context, leaderIn(context.now))),
-      until: (context) => isSeen(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
+      text: (context) => context.says.oneEdit.written(displayName(context, leaderIn(context.now))),
+      until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
     },
     {
       text: (context) => {
         const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.says]
-        const who = called(context, leader)
+        const who = displayName(context, leader)
         const earlier = editsSince(context.now, context.began).find((one) => leader !== null && termOf(leader, one) < leader.term)
         return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
       },
-      until: (context) => isSeen(context, (edit) => context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
+      until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
     },
     { text: ({ says }) => says.oneEdit.known },
   ],
@@ -112,7 +113,7 @@ const LEADER_GONE: Scenario = {
   isLucky: isSecondElectionClean,
   steps: [
     {
-      text: (context) => context.says.leaderGone.stop(called(context, leaderIn(context.began))),
+      text: (context) => context.says.leaderGone.stop(displayName(context, leaderIn(context.began))),
       offers: ({ began, name, says }) => {
         const old = leaderIn(began)
         return old === null ? [] : [{ label: says.offers.crash(name(old.id)), deeds: [{ do: 'crash', node: old.id }] }]
@@ -120,23 +121,30 @@ const LEADER_GONE: Scenario = {
       until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
     },
     {
-      text: (context) => (hasLeft(context) ? context.says.leaderGone.farewell(called(context, oldLeader(context))) : context.says.leaderGone.silence),
+      text: (context) =>
+        hasLeft(context) ? context.says.leaderGone.farewell(displayName(context, oldLeader(context))) : context.says.leaderGone.silence,
       until: (context) => hasChallenger(context) || hasSuccessor(context) || isOldBack(context),
     },
     {
-      text: (context) => context.says.leaderGone.asks(called(context, candidateIn(context.now)), latestTerm(context.now)),
+      text: (context) => context.says.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
       until: (context) => hasSuccessor(context) || isOldBack(context),
     },
     {
       text: (context) =>
-        context.says.leaderGone.bringBack(called(context, leaderIn(context.now)), latestTerm(context.now), called(context, leaderIn(context.began))),
-      offers: (context) => bringBack(context, oldLeader(context)),
+        context.says.leaderGone.bringBack(
+          displayName(context, leaderIn(context.now)),
+          latestTerm(context.now),
+          displayName(context, leaderIn(context.began)),
+        ),
+      offers: (context) => restoreButtons(context, oldLeader(context)),
       until: isOldBack,
     },
     {
       text: (context) => {
-        const old = called(context, oldLeader(context))
-        return doesOldLead(context) ? context.says.leaderGone.leadsStill(old, latestTerm(context.now)) : context.says.leaderGone.follows(old)
+        const old = displayName(context, oldLeader(context))
+        return doesOldLead(context)
+          ? context.says.leaderGone.leadsStill(old, latestTerm(context.now))
+          : context.says.leaderGone.follows(old)
       },
     },
   ],
@@ -174,7 +182,7 @@ const SPLIT_VOTE: Scenario = {
       text: (context) => {
         const { now, began, says } = context
         const say = latestTerm(now) === latestTerm(began) + 1 ? says.splitVote.notSplit : says.splitVote.won
-        return say(called(context, leaderIn(now)), latestTerm(now))
+        return say(displayName(context, leaderIn(now)), latestTerm(now))
       },
     },
   ],
@@ -191,11 +199,12 @@ const CUT_IN_TWO: Scenario = {
       offers: partitionButtons,
       until: (context) => {
         const [here, there] = sidesOf(context)
-        return !isMajority(context.now, here) && isMajority(context.now, there) && isWhole(context.now, there)
+        return !isMajority(context.now, here) && isMajority(context.now, there) && areConnected(context.now, there)
       },
     },
     {
-      text: (context) => context.says.cutInTwo.silence(context.says.list(sidesOf(context)[1].map(context.name)), called(context, oldLeader(context))),
+      text: (context) =>
+        context.says.cutInTwo.silence(context.says.list(sidesOf(context)[1].map(context.name)), displayName(context, oldLeader(context))),
       until: (context) => (oldLeader(context)?.role === 'leader' && hasSuccessor(context)) || isHealed(context),
     },
     {
@@ -203,18 +212,19 @@ const CUT_IN_TWO: Scenario = {
       offers: (context) => [
         {
           label: context.says.offers.addBoth('Rope', 'Kite'),
-          deeds: [...add(context, 'Rope', leaderIn(context.now)).deeds, ...add(context, 'Kite', oldLeader(context)).deeds],
+          deeds: [...addButton(context, 'Rope', leaderIn(context.now)).deeds, ...addButton(context, 'Kite', oldLeader(context)).deeds],
         },
       ],
       until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
     },
     {
-      text: (context) => context.says.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
+      text: (context) =>
+        context.says.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
       offers: ({ says }) => [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }],
       until: (context) => isOldFollowing(context) || isHealed(context),
     },
     {
-      text: (context) => context.says.cutInTwo.laterTerm(called(context, leaderIn(context.began))),
+      text: (context) => context.says.cutInTwo.laterTerm(displayName(context, leaderIn(context.began))),
       until: (context) => doLogsAgree(context.now) || doesOldLead(context),
     },
     {
@@ -224,7 +234,7 @@ const CUT_IN_TWO: Scenario = {
     {
       text: (context) => {
         const { cutInTwo } = context.says
-        if (doesOldLead(context)) return cutInTwo.leadsStill(called(context, oldLeader(context)))
+        if (doesOldLead(context)) return cutInTwo.leadsStill(displayName(context, oldLeader(context)))
         const count = editsSince(context.now, context.began).length
         return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
       },
@@ -242,20 +252,20 @@ function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: 
   return leader !== null && has(leader, edit)
 }
 
-function hasLeft(context: Scene): boolean {
+function hasLeft(context: StepContext): boolean {
   const old = oldLeader(context)
   return context.deeds.some((action) => action.do === 'leave' && action.node === old?.id)
 }
 
 /** True if the initial leader reaches a majority again, and either leads or follows a leader. */
-function isOldBack(context: Scene): boolean {
+function isOldBack(context: StepContext): boolean {
   return !isOldAway(context) && (isOldFollowing(context) || (doesOldLead(context) && doAllFollow(context.now)))
 }
 
 /** All nodes reach each other and follow one leader. */
-function isHealed({ now }: Scene): boolean {
+function isHealed({ now }: StepContext): boolean {
   return (
-    isWhole(
+    areConnected(
       now,
       now.nodes.map(({ id }) => id),
     ) && doAllFollow(now)
@@ -263,28 +273,28 @@ function isHealed({ now }: Scene): boolean {
 }
 
 /** The old leader's side of the partition, and the other side. */
-function sidesOf({ now, began }: Scene): readonly [here: readonly NodeId[], there: readonly NodeId[]] {
+function sidesOf({ now, began }: StepContext): readonly [here: readonly NodeId[], there: readonly NodeId[]] {
   const old = leaderIn(began)
   const here = old === null ? [] : sideOf(now, old.id)
   return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
 }
 
 /** The latest edit that was agreed on the side of the partition opposite the old leader. */
-function agreedEdit(context: Scene): Edit | undefined {
+function agreedEdit(context: StepContext): Edit | undefined {
   const [, there] = sidesOf(context)
   return editsSince(context.now, context.began).findLast(({ agreed, askedOf }) => agreed && there.includes(askedOf))
 }
 
 /** An edit that is in the old leader's log but not agreed. */
-function pendingEdit(context: Scene): Edit | undefined {
+function pendingEdit(context: StepContext): Edit | undefined {
   const [here] = sidesOf(context)
   const old = oldLeader(context)
   return editsSince(context.now, context.began).findLast(
-    (edit) => !edit.agreed && here.includes(edit.askedOf) && old !== null && holds(old, edit),
+    (edit) => !edit.agreed && here.includes(edit.askedOf) && old !== null && hasEdit(old, edit),
   )
 }
 
-function partitionButtons({ now, began, says }: Scene): readonly LessonButton[] {
+function partitionButtons({ now, began, says }: StepContext): readonly StepButton[] {
   const old = leaderIn(began)
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []
@@ -297,7 +307,7 @@ function partitionButtons({ now, began, says }: Scene): readonly LessonButton[] 
 /** The keeper, which is drawn as a lighthouse. */
 const PHAROS: Participant = { node: 'pharos', person: 'pharos', name: 'Pharos' }
 
-export const KEPT_LIST: Scenario = {
+export const KEEPER_SCENARIO: Scenario = {
   id: 'kept-list',
   nodes: 4,
   keeper: PHAROS,
@@ -305,24 +315,25 @@ export const KEPT_LIST: Scenario = {
   isLucky: (end) => leaderIn(end)?.id === PHAROS.node && latestTerm(end) === 1,
   steps: [
     {
-      text: (context) => context.says.keptList.leads(PHAROS.name, called(context, awake(context.now))),
+      text: (context) => context.says.keptList.leads(PHAROS.name, displayName(context, awake(context.now))),
       offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 0,
     },
     {
-      text: (context) => context.says.keptList.noVote(called(context, asleep(context.now)[0] ?? null), called(context, awake(context.now))),
+      text: (context) =>
+        context.says.keptList.noVote(displayName(context, asleep(context.now)[0] ?? null), displayName(context, awake(context.now))),
       offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 1,
     },
     {
-      text: (context) => context.says.keptList.add(called(context, awake(context.now))),
-      offers: (context) => [add(context, 'Rope', awake(context.now))],
-      until: (context) => isSeen(context, ({ agreed }) => agreed),
+      text: (context) => context.says.keptList.add(displayName(context, awake(context.now))),
+      offers: (context) => [addButton(context, 'Rope', awake(context.now))],
+      until: (context) => someEdit(context, ({ agreed }) => agreed),
     },
     {
       text: ({ now, began, says }) => says.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
       offers: wakeButtons,
-      until: (context) => isSeen(context, (edit) => context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
+      until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
     },
     { text: ({ says }) => says.keptList.woken },
   ],
@@ -340,16 +351,16 @@ function asleep(now: ClusterFrame): readonly DrawnNode[] {
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))
 }
 
-function sleepButtons({ now, says, name }: Scene): readonly LessonButton[] {
+function sleepButtons({ now, says, name }: StepContext): readonly StepButton[] {
   const next = awake(now)
   return next === null ? [] : [{ label: says.offers.pause(name(next.id)), deeds: [{ do: 'pause', node: next.id }] }]
 }
 
-function wakeButtons({ now, says, name }: Scene): readonly LessonButton[] {
+function wakeButtons({ now, says, name }: StepContext): readonly StepButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
   return [{ label, deeds: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
 }
 
 /** All scenarios, in the recommended order. */
-export const SCENARIOS: readonly Scenario[] = [ELECTION, ONE_EDIT, LEADER_GONE, SPLIT_VOTE, CUT_IN_TWO, KEPT_LIST]
+export const SCENARIOS: readonly Scenario[] = [ELECTION, ONE_EDIT, LEADER_GONE, SPLIT_VOTE, CUT_IN_TWO, KEEPER_SCENARIO]

@@ -3,13 +3,13 @@
  */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { atClock, Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
-import { wordsOf } from '../../../shared/list-client/command-labels.ts'
+import { commandLabel } from '../../../shared/list-client/command-labels.ts'
 import { LEVELS } from '../../../shared/limits.ts'
 import { END, type Command } from '../../../shared/list/commands.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { Entry, Member, Configuration } from '../../../shared/raft/types.ts'
-import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
-import { portraitOf } from '../../../shared/trace/node-view.ts'
+import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
+import { nodeViewOf } from '../../../shared/trace/node-view.ts'
 import type { UserAction, Event, NodeView, Recording, Participant } from '../../../shared/trace/types.ts'
 import { packCommand } from '../../../shared/wire/commands.ts'
 import { encodeRecord } from '../../../shared/wire/journal-record.ts'
@@ -35,7 +35,7 @@ export interface Practice {
 }
 
 /** The simulated participants. A four-node practice uses the first four. */
-export const CREW: readonly Participant[] = ['Ana', 'Ben', 'Chi', 'Dov', 'Eve'].map((name) => {
+export const PARTICIPANTS: readonly Participant[] = ['Ana', 'Ben', 'Chi', 'Dov', 'Eve'].map((name) => {
   const id = name.toLowerCase()
   return { node: id, person: id, name }
 })
@@ -66,7 +66,7 @@ export async function recordPractice(practice: Practice, until: Millis): Promise
  * Returns the practice with `actions` added at the displayed time `at`. Drops all later actions and those at exactly `at`: they take effect
  * a microsecond later, so the user has not seen them yet.
  */
-export function withDeeds(practice: Practice, at: Millis, actions: readonly UserAction[]): Practice {
+export function withActions(practice: Practice, at: Millis, actions: readonly UserAction[]): Practice {
   return { ...practice, deeds: [...practice.deeds.filter((before) => before.at < at), ...actions.map((action) => ({ at, deed: action }))] }
 }
 
@@ -83,7 +83,7 @@ export class PracticeSimulation {
   readonly #simulation: Simulation
   readonly #cluster: Cluster
   readonly #machines = new Map<NodeId, SimMachine>()
-  readonly #recorder = new Recorder(wordsOf)
+  readonly #recorder = new Recorder(commandLabel)
   /** The faults that are in effect. */
   #faults: readonly Fault[] = []
 
@@ -91,14 +91,14 @@ export class PracticeSimulation {
     const { seed, nodes, rules, deeds: actions, keeper } = practice
     this.practice = practice
     this.film = new RecordingTimeline({
-      crew: [...(keeper ? [keeper] : []), ...CREW].slice(0, nodes),
-      from: blankPicture(-OPENING_MS),
+      crew: [...(keeper ? [keeper] : []), ...PARTICIPANTS].slice(0, nodes),
+      from: blankFrame(-OPENING_MS),
       events: [],
     })
     this.#simulation = new Simulation({ seed, budget: STEPS_MAX, trace: null })
     this.#cluster = new Cluster(this.#simulation, profileOf(rules), (transition, page, now) => {
       const clock = page.clock.now()
-      this.#record(this.#recorder.hear(transition, clock), now - clock - OPENING_MS)
+      this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
     this.#openAll(this.film.crew)
     for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
@@ -117,10 +117,10 @@ export class PracticeSimulation {
   }
 
   /** Each node's current state, read directly from the node, to check the timeline against. */
-  get portraits(): ReadonlyMap<NodeId, NodeView> {
+  get nodeViews(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
     const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
-    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(portraitOf(node, wordsOf), by(page)))
+    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(nodeViewOf(node, commandLabel), by(page)))
     return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, view(page, node)] as const)))
   }
 
@@ -248,7 +248,7 @@ export class PracticeSimulation {
     if (page === undefined || page.isFrozen || proposals === undefined) return
     const command: Command = { type: 'add', after: END, text }
     const header = { session: proposals.session, seq: proposals.nextSeq, settled: 0 }
-    this.#record(this.#recorder.ask(node, { header, bytes: packCommand(command) }, this.#simulation.now), -OPENING_MS)
+    this.#record(this.#recorder.recordCommand(node, { header, bytes: packCommand(command) }, this.#simulation.now), -OPENING_MS)
     this.#cluster.clients.submit(page, command)
   }
 
@@ -320,7 +320,10 @@ const BOOTSTRAP_COUNT = bootstrapEntries({ voters: [], learners: [] }).length
 /** Hides the bootstrap entries from a node view, so that the first entry after them has index 1. */
 function withoutBootstrap<T extends Partial<NodeView>>(view: T): T {
   const { log, commitIndex } = view
-  const rest = log && { first: Math.max(1, log.first - BOOTSTRAP_COUNT), cells: log.cells.slice(Math.max(0, BOOTSTRAP_COUNT + 1 - log.first)) }
+  const rest = log && {
+    first: Math.max(1, log.first - BOOTSTRAP_COUNT),
+    cells: log.cells.slice(Math.max(0, BOOTSTRAP_COUNT + 1 - log.first)),
+  }
   return {
     ...view,
     ...(rest === undefined ? {} : { log: rest }),

@@ -1,13 +1,13 @@
 /** A visualizer `Source` for practice: the Worker's recording plus a scenario's texts. Nothing is stored or sent over the network. */
 import type { Millis } from '../../../shared/raft/types.ts'
-import { RecordingTimeline, blankPicture } from '../playback/timeline.ts'
-import type { Stage } from './scenario-progress.ts'
+import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
+import type { ReachedStep } from './scenario-progress.ts'
 import type { Scenario } from './scenario-steps.ts'
 import type { Sentence } from '../playback/narrator.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
-import type { Answered, WorkerRequest } from './worker.ts'
-import type { Source, FilmStop } from '../source.ts'
-import { Story } from '../story.ts'
+import type { WorkerResponse, WorkerRequest } from './worker.ts'
+import type { Source, PlaybackStop } from '../source.ts'
+import { RecordingTranscript } from '../story.ts'
 
 /** The timeline stays at least `AHEAD_MS` ahead of the playhead, and grows by `MORE_MS` at a time. */
 const AHEAD_MS: Millis = 300
@@ -17,8 +17,8 @@ export class PracticeSource implements Source {
   readonly #scenario: Scenario
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
   readonly #onreplaced: (after: 'beginning' | 'deeds') => void
-  #timeline = $state.raw(new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] }))
-  #story = $state.raw(new Story(this.#timeline, null))
+  #timeline = $state.raw(new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] }))
+  #story = $state.raw(new RecordingTranscript(this.#timeline, null))
   #until = $state<Millis>(0)
   #isReady = $state(false)
   #requestedUntil: Millis = 0
@@ -31,7 +31,7 @@ export class PracticeSource implements Source {
   constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'deeds') => void) {
     this.#scenario = scenario
     this.#onreplaced = onreplaced
-    this.#worker.addEventListener('message', ({ data }: MessageEvent<Answered>) => this.#handleResponse(data))
+    this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => this.#handleResponse(data))
     this.#change({ is: 'begin', scenario: scenario.id, rules })
   }
 
@@ -54,17 +54,17 @@ export class PracticeSource implements Source {
     return this.#read.told
   }
 
-  get stops(): readonly FilmStop[] {
+  get stops(): readonly PlaybackStop[] {
     return this.#read.stops
   }
 
   /** The scenario step that is current at a stop. */
-  chapterAt(stop: number): Stage {
+  chapterAt(stop: number): ReachedStep {
     return this.#story.chapters[this.stops[stop]?.chapter ?? 0]!
   }
 
   /** The last scenario step that is known to be reached. */
-  get newest(): Stage {
+  get newest(): ReachedStep {
     return this.#story.chapters.at(-1)!
   }
 
@@ -95,14 +95,14 @@ export class PracticeSource implements Source {
     this.#worker.postMessage(request, [])
   }
 
-  #handleResponse({ begun, events, until, broken }: Answered): void {
+  #handleResponse({ begun, events, until, broken }: WorkerResponse): void {
     if (broken !== null) reportError(new Error(`Practice broke a rule: ${broken}`))
     if (begun !== null) this.#pendingChanges--
     if (this.#pendingChanges > 0) return
     this.#pendingActions = null
     if (begun !== null) {
       this.#timeline = new RecordingTimeline({ ...begun, events })
-      this.#story = new Story(this.#timeline, this.#scenario)
+      this.#story = new RecordingTranscript(this.#timeline, this.#scenario)
       this.#requestedUntil = until
     } else this.#timeline.add(events)
     this.#story.read()

@@ -3,8 +3,8 @@ import type { Millis } from '../../../shared/raft/types.ts'
 import { SCENARIOS } from './scenarios.ts'
 import type { Scenario } from './scenario-steps.ts'
 import type { UserAction, Event, Recording } from '../../../shared/trace/types.ts'
-import { findSeed, practiceOf, type Beginning } from './find-seed.ts'
-import { PracticeSimulation, withDeeds, type Practice } from './simulation.ts'
+import { findSeed, practiceOf, type ScenarioStart } from './find-seed.ts'
+import { PracticeSimulation, withActions, type Practice } from './simulation.ts'
 
 export type WorkerRequest =
   | { readonly is: 'begin'; readonly scenario: Scenario['id']; readonly rules: Practice['rules'] }
@@ -12,7 +12,7 @@ export type WorkerRequest =
   | { readonly is: 'deeds'; readonly at: Millis; readonly deeds: readonly UserAction[] }
   | { readonly is: 'more'; readonly until: Millis }
 
-export interface Answered {
+export interface WorkerResponse {
   /** The participants and the first frame. Sent only when the run starts or its past has changed. */
   readonly begun: Pick<Recording, 'crew' | 'from'> | null
   readonly events: readonly Event[]
@@ -25,7 +25,7 @@ export interface Answered {
 const MORE_MS: Millis = 500
 
 interface Running {
-  readonly beginning: Beginning
+  readonly beginning: ScenarioStart
   readonly simulation: PracticeSimulation
   /** How many events were sent. */
   sent: number
@@ -44,7 +44,7 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
   if (running === null) return
   if (request.is === 'deeds') {
     const { practice, at } = running.beginning
-    running = await start({ practice: withDeeds(practice, request.at, request.deeds), at })
+    running = await start({ practice: withActions(practice, request.at, request.deeds), at })
   }
   const { beginning, simulation, sent } = running
   const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'deeds' ? request.at + MORE_MS : request.until
@@ -53,17 +53,17 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
   const events = simulation.film.since(sent)
   running.sent = simulation.film.count
   const begun = running === before ? null : { crew, from }
-  const response: Answered = { begun, events, until, broken: simulation.violation?.invariant ?? null }
+  const response: WorkerResponse = { begun, events, until, broken: simulation.violation?.invariant ?? null }
   postMessage(response)
 }
 
-async function findStart(id: Scenario['id'], rules: Practice['rules']): Promise<Beginning> {
+async function findStart(id: Scenario['id'], rules: Practice['rules']): Promise<ScenarioStart> {
   const scenario = SCENARIOS.find((one) => one.id === id)!
   // Under these rules the scenario may not be possible. It then runs with the first seed.
   return (await findSeed(scenario, rules)) ?? { practice: practiceOf(scenario, rules, 1), at: 0 }
 }
 
-async function start(beginning: Beginning): Promise<Running> {
+async function start(beginning: ScenarioStart): Promise<Running> {
   const simulation = await PracticeSimulation.begin(beginning.practice)
   await simulation.runTo(beginning.at)
   simulation.film.foldTo(beginning.at)

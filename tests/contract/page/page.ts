@@ -4,13 +4,13 @@ import { journalDisk } from '../../../client/storage/journal.ts'
 import { pageSources, TabClock } from '../../../shared/adapters/clock.ts'
 import { WebLocks } from '../../../client/tab/locks.ts'
 import type { Disk, Journal, Result, SaveError } from '../../../shared/host/ports.ts'
-import { clockScenes } from '../clock.ts'
-import { diskScenes } from '../disk.ts'
+import { clockScenarios } from '../clock.ts'
+import { diskScenarios } from '../disk.ts'
 import { stored } from '../disk-environment.ts'
 import { LocalDocument } from '../locks.ts'
-import { outboxScenes } from '../outbox.ts'
-import { registryScenes } from '../registry.ts'
-import { playable, type Scene } from '../scenario.ts'
+import { outboxScenarios } from '../outbox.ts'
+import { registryScenarios } from '../registry.ts'
+import { playable, type ContractScenario } from '../scenario.ts'
 import { databaseDiskEnvironment, databaseOriginEnvironment } from '../environments.ts'
 
 declare global {
@@ -41,10 +41,10 @@ const journals = new Map<string, Journal>()
 
 const contract = {
   hasBuckets: buckets !== null,
-  playDisk: (place: Place) => playAll(diskScenes, databaseDiskEnvironment(bucketsAt(place), window.setRoom)),
-  playRegistry: () => playAll(registryScenes, databaseOriginEnvironment()),
-  playOutbox: () => playAll(outboxScenes, databaseOriginEnvironment()),
-  playClock: () => playAll(clockScenes, { clock, later: (ms) => new Promise((resolve) => setTimeout(resolve, ms)) }),
+  playDisk: (place: Place) => playAll(diskScenarios, databaseDiskEnvironment(bucketsAt(place), window.setRoom)),
+  playRegistry: () => playAll(registryScenarios, databaseOriginEnvironment()),
+  playOutbox: () => playAll(outboxScenarios, databaseOriginEnvironment()),
+  playClock: () => playAll(clockScenarios, { clock, later: (ms) => new Promise((resolve) => setTimeout(resolve, ms)) }),
 
   origin: databaseOriginEnvironment().page(),
   locks: new LocalDocument(new WebLocks()),
@@ -93,7 +93,7 @@ const contract = {
 window.contract = contract
 
 async function playAll<Environment extends object>(
-  scenarios: readonly Scene<Environment>[],
+  scenarios: readonly ContractScenario<Environment>[],
   environment: Environment,
 ): Promise<readonly Played[]> {
   const played: Played[] = []

@@ -1,6 +1,6 @@
 /** Models in which the real autopilot chooses the configuration changes. */
 import { autopilot } from '../../../shared/autopilot/autopilot.ts'
-import type { TabSeen } from '../../../shared/autopilot/member-health.ts'
+import type { TabReport } from '../../../shared/autopilot/member-health.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import type { Configuration, Millis, NodeId } from '../../../shared/raft/types.ts'
@@ -8,10 +8,10 @@ import { memberOf } from '../../sim/core/cluster.ts'
 import { committedConfiguration } from '../state.ts'
 import type { Move, Place, State, Model } from '../state.ts'
 
-const tab = (...hosted: readonly NodeId[]): TabSeen => ({ main: memberOf(hosted[0]!), hosted, since: 0, late: false })
+const tab = (...hosted: readonly NodeId[]): TabReport => ({ main: memberOf(hosted[0]!), hosted, since: 0, late: false })
 
 const advised =
-  (tabs: readonly TabSeen[]) =>
+  (tabs: readonly TabReport[]) =>
   (leader: RaftNode, { clock }: Place): readonly Configuration[] => {
     const advice = autopilot(leader, { now: clock, tabs, farewells: new Map(), votersMax: 5, membersMax: 64, level: 1 })
     return advice?.type === 'change' ? [advice.configuration] : []

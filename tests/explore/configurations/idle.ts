@@ -3,7 +3,7 @@ import type { Model } from '../state.ts'
 
 const THREE = ['n1', 'n2', 'n3']
 
-export const REST: readonly Model[] = [
+export const IDLE_MODELS: readonly Model[] = [
   {
     name: 'a cluster at rest',
     ids: THREE,

@@ -15,7 +15,7 @@ const changes = (leader: RaftNode): readonly Configuration[] => {
   ]
 }
 
-export const GOING_ON: readonly Model[] = [
+export const RECOVERY_MODELS: readonly Model[] = [
   {
     name: '1 -> 2 -> 1, whether or not the second ever stored its addition',
     ids: ['n1', 'n2'],

@@ -1,6 +1,6 @@
 /** The simulated browsers of one list, observed by `StateChecker` and `EditChecker`. */
 import type { MachineId, NodeId } from '../../../shared/host/ports.ts'
-import { afterLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
+import { replayLog, storedLog } from '../../../shared/supervisor/stored-log.ts'
 import { LEVELS } from '../../../shared/limits.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import { ListReplica } from '../../../shared/list-client/list-replica.ts'
@@ -45,7 +45,7 @@ export class CheckedBrowsers extends Browsers {
     )
     return journals.flatMap((records) => {
       const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
-      const replica = read.ok ? afterLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value)) : null
+      const replica = read.ok ? replayLog(new ListReplica({ levels: LEVELS, checksumEvery, sessions }), storedLog(read.value)) : null
       return replica === null || replica.lastApplied === 0 ? [] : [replica]
     })
   }
@@ -60,7 +60,7 @@ export class CheckedBrowsers extends Browsers {
    * Checks that no agreed edit was lost silently. Call it after all clusters have merged and their pages have had time to show conflicts.
    */
   checkEdits(): void {
-    for (const machine of this.machines) this.hearListed(machine)
+    for (const machine of this.machines) this.recordConflicts(machine)
     for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
     const final = tabs[0]!.client!.replica
@@ -101,8 +101,8 @@ export class CheckedBrowsers extends Browsers {
   }
 
   /** Counts stored conflicts as reported only if older builds ran, whose lists cannot record them. A keeper's never count. */
-  override hearListed(machine: SimMachine): void {
-    if (this.#hadOlderBuilds && machine.isKeeper !== true) super.hearListed(machine)
+  override recordConflicts(machine: SimMachine): void {
+    if (this.#hadOlderBuilds && machine.isKeeper !== true) super.recordConflicts(machine)
   }
 
   #recordShown(page: SimPage): void {
@@ -119,7 +119,7 @@ export class CheckedBrowsers extends Browsers {
     super.died(page)
     if (page.home.isGuest !== true) return
     const machine = this.machines[page.machine]!
-    this.hearListed(machine)
+    this.recordConflicts(machine)
     this.destroy(() => machine.restore(new Storage()))
   }
 

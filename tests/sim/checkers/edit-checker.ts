@@ -8,7 +8,7 @@ import { commandId, COMMANDS, sessionOf } from '../../../shared/list/commands.ts
 import type { Command, CommandId, ItemId } from '../../../shared/list/commands.ts'
 import type { AppliedCommand, ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../../shared/list-client/diff.ts'
-import { isOf } from '../../../shared/replica/session-name.ts'
+import { isSessionOf } from '../../../shared/replica/session-name.ts'
 import { HistoryChecker } from '../recovery/edit-checker.ts'
 import type { Writer } from '../recovery/value-checker.ts'
 
@@ -72,7 +72,7 @@ export class EditChecker extends HistoryChecker {
   lostIn(final: ListReplica, authors: readonly string[]): string | null {
     for (const id of this.required) {
       const edit = this.#edits.get(id)!
-      const author = authors.find((person) => isOf(person, sessionOf(id)![0]))
+      const author = authors.find((person) => isSessionOf(person, sessionOf(id)![0]))
       const what = `${id} ${JSON.stringify(edit.command)}`
       if (!hasSeen(final, id)) return `${what} was agreed and never arrived`
       if (author === undefined || holds(final, edit) || this.#isReplaced(final, edit)) continue

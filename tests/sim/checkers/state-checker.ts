@@ -4,7 +4,7 @@
  * After a cluster's storage was rolled back, two members can have different histories before they meet. They must then detect that within
  * `DETECTED_WITHIN`, counted while both are awake, connected and know a leader. In any other cluster, the first difference is a violation.
  */
-import { isLed } from '../../../shared/host/hosted-nodes.ts'
+import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import type { Index } from '../../../shared/raft/types.ts'
@@ -43,7 +43,7 @@ export class StateChecker {
 
   #tick(): void {
     const { pages, simulation } = this.#browsers
-    const members = pages.filter(({ isFrozen, client }) => !isFrozen && client?.phase.at === 'here' && isLed(client.host.main))
+    const members = pages.filter(({ isFrozen, client }) => !isFrozen && client?.phase.at === 'here' && hasKnownLeader(client.host.main))
     const differing = new Map<string, Millis>()
     for (const [at, a] of members.entries()) {
       for (const b of members.slice(at + 1)) {
@@ -55,7 +55,7 @@ export class StateChecker {
         const since = this.#differing.get(pair) ?? simulation.now
         if (since === simulation.now) this.tolerated++
         differing.set(pair, since)
-        if (this.#browsers.isLawless(cluster) && simulation.now - since < DETECTED_WITHIN) continue
+        if (this.#browsers.isUnchecked(cluster) && simulation.now - since < DETECTED_WITHIN) continue
         const lists = [a, b].map((page) => `${page.name} has [${textsOf(page)}]`).join(', ')
         simulation.fail('same index, same state', `different at ${index}, connected since ${since.toFixed(0)}: ${lists}`)
       }

@@ -6,18 +6,18 @@ import type { Entry, Index, Member, NodeId } from '../../../shared/raft/types.ts
 import type { Prng } from '../../../shared/sim/prng.ts'
 import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
-import type { BareProfile } from './parameters.ts'
+import type { CoreProfile } from './parameters.ts'
 import { TimedServer } from './timed-server.ts'
 import type { ServerOwner } from './timed-server.ts'
 
 const NO_BYTES = new Uint8Array()
 
-export class BareCluster implements ServerOwner {
+export class CoreSimCluster implements ServerOwner {
   readonly simulation: Simulation
   readonly invariants: SafetyChecker
   readonly prng: Prng
   readonly servers: readonly TimedServer[]
-  profile: BareProfile
+  profile: CoreProfile
   /** Links that are cut, as `from>to`. */
   readonly cuts = new Set<string>()
   readonly #byId: ReadonlyMap<NodeId, TimedServer>
@@ -35,7 +35,7 @@ export class BareCluster implements ServerOwner {
   #reads = 0
   answered = 0
 
-  constructor(simulation: Simulation, profile: BareProfile) {
+  constructor(simulation: Simulation, profile: CoreProfile) {
     this.simulation = simulation
     this.profile = profile
     this.#areRepeated = profile.network.duplicate > 0
@@ -93,7 +93,7 @@ export class BareCluster implements ServerOwner {
     }
   }
 
-  told({ id }: TimedServer, { refused, answer }: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void {
+  reportToClients({ id }: TimedServer, { refused, answer }: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void {
     if (!this.#areRepeated) for (const { session } of refused) this.#refuse(session)
     for (const { id: read, index } of answer) {
       this.answered++

@@ -5,7 +5,7 @@ import type { RaftNode } from '../../../shared/raft/node.ts'
 import { isMember, membersOf, without } from '../../../shared/raft/quorum.ts'
 import type { Configuration } from '../../../shared/raft/types.ts'
 import { memberOf } from './cluster.ts'
-import type { BareCluster } from './cluster.ts'
+import type { CoreSimCluster } from './cluster.ts'
 import type { TimedServer } from './timed-server.ts'
 
 const KINDS = [
@@ -35,10 +35,10 @@ const BURST = 8
 const CALM: readonly [Millis, Millis] = [0.1, 0.3]
 
 export class CoreFaultInjector {
-  readonly #cluster: BareCluster
+  readonly #cluster: CoreSimCluster
   #isOver = false
 
-  constructor(cluster: BareCluster) {
+  constructor(cluster: CoreSimCluster) {
     this.#cluster = cluster
     this.#repeat(cluster.profile.faultEvery, () => this.#injectFault())
     this.#repeat(cluster.profile.commandEvery, () => cluster.propose(this.#randomServer()))
@@ -119,7 +119,9 @@ export class CoreFaultInjector {
   /** Notifies all servers that one is gone, possibly after it is back. The notification may be false. */
   #reportGone(target: TimedServer, isCertain: boolean): void {
     for (const server of this.#cluster.servers) {
-      this.#cluster.simulation.after(this.#randomDuration([1, 20, 300]), () => server.deliver({ type: 'gone', nodes: [target.id], isCertain }))
+      this.#cluster.simulation.after(this.#randomDuration([1, 20, 300]), () =>
+        server.deliver({ type: 'gone', nodes: [target.id], isCertain }),
+      )
     }
   }
 
@@ -136,7 +138,9 @@ export class CoreFaultInjector {
   #goIdle(): void {
     for (const server of this.#cluster.servers) server.deliver({ type: 'rest' })
     const awake = this.#cluster.servers.filter(() => this.#cluster.prng.chance(0.3))
-    this.#cluster.simulation.after(this.#randomDuration([5, 300, 8_000]), () => awake.forEach((server) => server.deliver({ type: 'rouse' })))
+    this.#cluster.simulation.after(this.#randomDuration([5, 300, 8_000]), () =>
+      awake.forEach((server) => server.deliver({ type: 'rouse' })),
+    )
   }
 
   #transfer(to: TimedServer): void {

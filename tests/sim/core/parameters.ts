@@ -5,7 +5,7 @@ import type { Settings } from '../../../shared/raft/node.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import { drawSettings, FAR, WINDOWS } from '../../../shared/sim/parameters.ts'
 
-export interface BareProfile {
+export interface CoreProfile {
   readonly settings: Settings
   /** The first `voters` servers form the initial configuration. The others may be added later. */
   readonly servers: number
@@ -47,14 +47,14 @@ export interface BareProfile {
   readonly restEvery: Millis
 }
 
-export function drawBareProfile(prng: Prng): BareProfile {
+export function drawCoreProfile(prng: Prng): CoreProfile {
   const servers = prng.pick([1, 2, 3, 3, 3, 4, 5, 5, 6])
   const save = prng.pick([0.3, 1, 4, 15])
   const delay = prng.pick([0.3, 2, 10])
   const isAtLeaders = prng.chance(0.3)
   const drawn = drawSettings(prng, 0.3, 0.6)
   const settings = { ...drawn, chunkBytes: prng.pick([5, 10, LIMITS.chunkBytes]), logTail: prng.pick([0, 2, 10]) }
-  const profile: BareProfile = {
+  const profile: CoreProfile = {
     // With small batches, successive leader crashes produce the cases of Figures 7 and 8 of the Raft paper.
     settings: isAtLeaders ? { ...settings, appendBytes: prng.pick([1, 200]), appendsInFlight: prng.pick([1, 2]) } : settings,
     isAtLeaders,

@@ -9,8 +9,8 @@ import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
-import { BareCluster } from './cluster.ts'
-import { drawBareProfile } from './parameters.ts'
+import { CoreSimCluster } from './cluster.ts'
+import { drawCoreProfile } from './parameters.ts'
 import type { TimedServer } from './timed-server.ts'
 import { CoreFaultInjector } from './fault-injector.ts'
 
@@ -26,11 +26,11 @@ const SETTLE: Millis = 60_000
 /** Interval between probe proposals. With a shorter one, small batches would never catch up. */
 const PROBE_MS: Millis = 2_000
 
-export async function runBareSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<RunResult> {
+export async function runCoreSeed({ seed, trace = null }: { readonly seed: number; readonly trace?: Trace | null }): Promise<RunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace })
-  const profile = drawBareProfile(new Prng(seed, 'bare profile'))
+  const profile = drawCoreProfile(new Prng(seed, 'bare profile'))
   if (simulation.isTracing) simulation.trace('seed', `${seed} ${JSON.stringify(profile)}`)
-  const cluster = new BareCluster(simulation, profile)
+  const cluster = new CoreSimCluster(simulation, profile)
   const injector = new CoreFaultInjector(cluster)
   await simulation.run(FAULT_PHASE_MS, () => simulation.steps >= FAULT_STEPS)
   injector.end()
@@ -45,13 +45,13 @@ export async function runBareSeed({ seed, trace = null }: { readonly seed: numbe
     violation: simulation.violation,
     steps: simulation.steps,
     commits: invariants.lastCommitted,
-    reigns: invariants.reigns,
+    reigns: invariants.electionCount,
     answered,
   }
 }
 
 /** Liveness check: with these servers up and the others down, a new command must commit. */
-async function checkProgress(cluster: BareCluster, up: readonly TimedServer[]): Promise<void> {
+async function checkProgress(cluster: CoreSimCluster, up: readonly TimedServer[]): Promise<void> {
   const { simulation, invariants, profile } = cluster
   // Without pre-vote there is no leader stickiness, so a removed node that does not know of its removal would disrupt the others forever
   // (dissertation §4.2.3).
@@ -74,7 +74,7 @@ async function checkProgress(cluster: BareCluster, up: readonly TimedServer[]): 
 }
 
 /** A random set of servers that holds a majority of the voters in every configuration that may be in force. */
-function randomQuorum({ servers, invariants, prng }: BareCluster): readonly TimedServer[] {
+function randomQuorum({ servers, invariants, prng }: CoreSimCluster): readonly TimedServer[] {
   const stored = servers.flatMap(({ durable, core }) => [
     ...configurationsIn(durable.entries, durable.compaction?.snapshot),
     ...(core?.configurations ?? []),
@@ -90,7 +90,7 @@ function randomQuorum({ servers, invariants, prng }: BareCluster): readonly Time
   return enough
 }
 
-function areEqual({ leaders, servers, invariants }: BareCluster): boolean {
+function areEqual({ leaders, servers, invariants }: CoreSimCluster): boolean {
   const [leader, ...others] = leaders.map(({ core }) => core!)
   if (leader === undefined || others.length > 0) return false
   const inForce = configurationOf(leader)
@@ -101,7 +101,7 @@ function areEqual({ leaders, servers, invariants }: BareCluster): boolean {
   )
 }
 
-async function waitFor({ simulation, servers }: BareCluster, what: string, condition: () => boolean): Promise<void> {
+async function waitFor({ simulation, servers }: CoreSimCluster, what: string, condition: () => boolean): Promise<void> {
   const end = simulation.now + SETTLE
   while (simulation.violation === null && !condition()) {
     if (simulation.now >= end) return simulation.fail('progress once all is well', `never: ${what}\n${servers.map(describe).join('\n')}`)

@@ -13,12 +13,12 @@ import type { Input, Outgoing, Output } from '../../../shared/raft/step.ts'
 import type { Entry, Millis, Moment, NodeId, Snapshot } from '../../../shared/raft/types.ts'
 
 /** A save with the number of its journal record. */
-export interface BareWrite {
+export interface CoreWrite {
   readonly record: number
   readonly save: Save
 }
 
-export class BareServer<M extends { apply(entry: Entry): void }> {
+export class CoreServer<M extends { apply(entry: Entry): void }> {
   readonly id: NodeId
   /** Null while the server is down. */
   core: RaftNode | null = null
@@ -27,7 +27,7 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
   /** When the core next needs to be stepped. */
   wake: Millis = Infinity
   /** The write in flight. */
-  writing: BareWrite | null = null
+  writing: CoreWrite | null = null
   readonly #machineFrom: (snapshot: Snapshot | null) => M
   #disk: Omit<Durable, 'entries'> & { readonly log: Log } = { currentTerm: 0, votedFor: null, log: Log.empty, commitIndex: 0 }
   /** The number of the newest record on the disk. */
@@ -83,7 +83,7 @@ export class BareServer<M extends { apply(entry: Entry): void }> {
   }
 
   /** Makes a write durable. Returns false if its record number is taken, which aborts the whole write (J1). */
-  store({ record, save: { term, votedFor, commitIndex, from, entries, compaction } }: BareWrite): boolean {
+  store({ record, save: { term, votedFor, commitIndex, from, entries, compaction } }: CoreWrite): boolean {
     if (record !== this.#stored + 1) return false
     const log = compaction === null ? this.#disk.log.truncate(from - 1).append(entries) : Log.of(entries, compaction.base)
     this.#disk = { currentTerm: term, votedFor, log, commitIndex, compaction: compaction ?? this.#disk.compaction ?? null }

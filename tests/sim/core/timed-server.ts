@@ -6,12 +6,12 @@ import type { Durable, RaftNode } from '../../../shared/raft/node.ts'
 import type { Save } from '../../../shared/raft/persistence.ts'
 import type { Input, Output } from '../../../shared/raft/step.ts'
 import type { Entry, Moment, NodeId, Index, Snapshot } from '../../../shared/raft/types.ts'
-import type { Planned } from '../../../shared/sim/event-queue.ts'
+import type { ScheduledEvent } from '../../../shared/sim/event-queue.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
-import type { BareProfile } from './parameters.ts'
-import { BareServer, type BareWrite } from './server.ts'
+import type { CoreProfile } from './parameters.ts'
+import { CoreServer, type CoreWrite } from './server.ts'
 import { assert } from '../../../shared/assert.ts'
 
 /** The environment of a `TimedServer`. */
@@ -19,10 +19,10 @@ export interface ServerOwner {
   readonly simulation: Simulation
   readonly invariants: SafetyChecker
   readonly prng: Prng
-  readonly profile: BareProfile
+  readonly profile: CoreProfile
   send(message: Message): void
   /** Called with the refusals and read results for the server's clients. */
-  told(server: TimedServer, output: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void
+  reportToClients(server: TimedServer, output: Pick<Output, 'refused' | 'answer' | 'unanswered'>): void
 }
 
 type Fate = 'lost' | 'landed' | 'late'
@@ -32,14 +32,14 @@ export class TimedServer {
   /** The server's name in traces and violations. */
   readonly name: string
   readonly #owner: ServerOwner
-  readonly #server: BareServer<BareMachine>
+  readonly #server: CoreServer<HashMachine>
   readonly #rate: number
   readonly #offset: Millis
   #inbox: Input[] = []
   /** The event that completes the write in flight. */
-  #landing: Planned | null = null
-  #nextStep: Planned | null = null
-  #timer: Planned | null = null
+  #landing: ScheduledEvent | null = null
+  #nextStep: ScheduledEvent | null = null
+  #timer: ScheduledEvent | null = null
   /** When the timer fires. The core never needs to be woken earlier. */
   #wakeAt: Millis = Infinity
   #frozenUntil: Millis = -Infinity
@@ -53,7 +53,7 @@ export class TimedServer {
     this.#rate = 1 + prng.between(-1, 1) * profile.clock.drift
     this.#offset = prng.between(0, 1_000_000)
     const first = initialEntry && { number: 0, term: 0, votedFor: null, commitIndex: 1, from: 1, entries: [initialEntry], compaction: null }
-    this.#server = new BareServer(id, first, BareMachine.from)
+    this.#server = new CoreServer(id, first, HashMachine.from)
     if (first !== null) this.#stored(first)
   }
 
@@ -74,7 +74,7 @@ export class TimedServer {
     const { simulation, invariants, profile } = this.#owner
     const core = this.#server.start(profile.settings, this.#moment())
     if (simulation.isTracing) simulation.trace(this.name, `starts, its ${this.#server.starts}th life`)
-    invariants.look(this, [core])
+    invariants.checkNodes(this, [core])
     this.#step([{ type: 'wake' }])
   }
 
@@ -154,11 +154,11 @@ export class TimedServer {
     const { simulation, invariants } = this.#owner
     simulation.steps++
     const { output, leaving } = this.#server.step(inputs, this.#moment())
-    invariants.look(this, [this.core!])
+    invariants.checkNodes(this, [this.core!])
     if (output.save !== null) this.#save(output.save)
     for (const message of leaving) this.#send(message)
     this.#apply(output)
-    if (output.refused.length > 0 || output.answer.length > 0 || output.unanswered.length > 0) this.#owner.told(this, output)
+    if (output.refused.length > 0 || output.answer.length > 0 || output.unanswered.length > 0) this.#owner.reportToClients(this, output)
     this.#wake(output.wake)
   }
 
@@ -200,7 +200,7 @@ export class TimedServer {
     this.deliver({ type: 'saved', number: save.number })
   }
 
-  #land(write: BareWrite): void {
+  #land(write: CoreWrite): void {
     if (this.#server.store(write)) this.#stored(write.save)
   }
 
@@ -251,7 +251,7 @@ const EPSILON_MS: Millis = 1e-6
 /** The size of a snapshot: large enough for several chunks. */
 const SIZE = 24
 
-export class BareMachine {
+export class HashMachine {
   /** The index of the last applied entry. */
   index: Index
   #hash: number
@@ -261,8 +261,8 @@ export class BareMachine {
     this.#hash = hash
   }
 
-  static from(this: void, snapshot: Snapshot | null): BareMachine {
-    return snapshot === null ? new BareMachine(0, 0) : new BareMachine(snapshot.index, new DataView(snapshot.bytes.buffer).getUint32(0))
+  static from(this: void, snapshot: Snapshot | null): HashMachine {
+    return snapshot === null ? new HashMachine(0, 0) : new HashMachine(snapshot.index, new DataView(snapshot.bytes.buffer).getUint32(0))
   }
 
   apply({ index, term, time }: Entry): void {

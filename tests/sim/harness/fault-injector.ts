@@ -32,7 +32,7 @@ export class FaultInjector {
    * Ends the fault phase for these browsers only: they are healed, have at least one open tab, and reach each other but no others. The rest
    * stay as they are.
    */
-  spare(spared: readonly SimMachine[]): void {
+  healOnly(spared: readonly SimMachine[]): void {
     const { network, simulation } = this.#cluster
     simulation.trace('calm', `for browsers ${spared.map(({ index }) => index + 1).join()} alone`)
     this.#isOver = true
@@ -193,7 +193,7 @@ export class FaultInjector {
 
   #close(page: SimPage): void {
     page.leave()
-    this.#cluster.machines[page.machine]!.drop(page.seat)
+    this.#cluster.machines[page.machine]!.removeTab(page.seat)
   }
 
   #reload(page: SimPage, after: number): void {
@@ -235,7 +235,7 @@ export class FaultInjector {
   #restore(machine: SimMachine, count: number): void {
     const tabs = machine.tabs.slice(0, count)
     if (tabs.length === 0) return void this.#cluster.openTab(machine, null)
-    for (const tab of machine.tabs.slice(count)) if (tab.page === null) machine.drop(tab)
+    for (const tab of machine.tabs.slice(count)) if (tab.page === null) machine.removeTab(tab)
     for (const tab of tabs) this.#reopen(machine, tab)
   }
 

@@ -14,14 +14,14 @@ const SETTLE: Millis = 60_000
 /** Enough time for a stopped page to reload and connect, and for another clone of it to be detected. */
 const AFTER_COPIES: Millis = 5_000
 
-export async function demandAgreement(cluster: Cluster, injector: FaultInjector): Promise<void> {
+export async function checkLiveness(cluster: Cluster, injector: FaultInjector): Promise<void> {
   const { losses, machines } = cluster
   cluster.calm()
   if (cluster.copies.areLive) return checkClonesStop(cluster, injector)
   const enough = drawQuorum(cluster)
   if (enough.length < machines.length) {
-    injector.spare(enough)
-    await checkProgress(cluster, injector, enough, () => !losses.suit(enough, enough))
+    injector.healOnly(enough)
+    await checkProgress(cluster, injector, enough, () => !losses.canProgress(enough, enough))
   }
   injector.end()
   await checkProgress(cluster, injector, machines)
@@ -51,17 +51,17 @@ function checkLinearizable({ clients, oracle, simulation }: Cluster): void {
 async function checkClonesStop(cluster: Cluster, injector: FaultInjector): Promise<void> {
   const { copies, machines, oracle, simulation } = cluster
   injector.end()
-  await waitFor(cluster, 'every copy is told', () => copies.twice.length === 0)
+  await waitFor(cluster, 'every copy is told', () => copies.runningTwice.length === 0)
   const end = simulation.now + AFTER_COPIES
   await waitFor(cluster, 'the told ones start anew', () => {
     injector.reloadStopped(cluster.pages)
-    return simulation.now >= end && copies.twice.length === 0
+    return simulation.now >= end && copies.runningTwice.length === 0
   })
   copies.check()
   // A clone may lack entries that its original acked to this leader. It then waits for the next leader.
-  const others = machines.filter(({ index }) => !copies.concern(index))
-  await checkProgress(cluster, injector, others, () => !copies.leaveAMajority)
-  if (!copies.leaveAMajority) return
+  const others = machines.filter(({ index }) => !copies.involves(index))
+  await checkProgress(cluster, injector, others, () => !copies.hasIntactMajority)
+  if (!copies.hasIntactMajority) return
   for (const page of others.flatMap(({ pages }) => pages)) oracle.checkView(page.name, page.client!.replica)
   checkLinearizable(cluster)
 }
@@ -105,7 +105,7 @@ function drawQuorum({ machines, losses, simulation }: Cluster): readonly SimMach
   const enough: SimMachine[] = []
   for (const machine of shuffled(machines, simulation.prng('spared'))) {
     enough.push(machine)
-    if (losses.areEnough(enough)) break
+    if (losses.holdMajority(enough)) break
   }
   return enough
 }

@@ -2,22 +2,22 @@
 import { Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
 import type { NodeId } from '../../../shared/host/ports.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
-import { wordsOf } from '../../../shared/list-client/command-labels.ts'
-import { RecordingTimeline, blankPicture } from '../../../client/visualizer/playback/timeline.ts'
+import { commandLabel } from '../../../shared/list-client/command-labels.ts'
+import { RecordingTimeline, blankFrame } from '../../../client/visualizer/playback/timeline.ts'
 import type { Event, Recording, Participant } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { runSeed } from './run.ts'
-import type { RunOptions, WholeVerdict } from './run.ts'
+import type { RunOptions, FullStackResult } from './run.ts'
 
 /** Like `runSeed`, with the same result, plus a recording of at most the last 30,000 events. */
-export async function recordSeed(options: RunOptions): Promise<{ readonly verdict: WholeVerdict; readonly recording: Recording }> {
+export async function recordSeed(options: RunOptions): Promise<{ readonly verdict: FullStackResult; readonly recording: Recording }> {
   const log = new RunRecorder()
   const verdict = await runSeed({ ...options, transition: (transition, page, now) => log.note(transition, page, now) })
   return { verdict, recording: log.recording }
 }
 
 class RunRecorder {
-  readonly #recorder = new Recorder(wordsOf)
+  readonly #recorder = new Recorder(commandLabel)
   readonly #participants = new Map<NodeId, Participant>()
   readonly #events: Event[] = []
   /** The page that hosts each node, and whether it was frozen when last checked. */
@@ -30,7 +30,7 @@ class RunRecorder {
     if (transition.type === 'stopped') this.#hosts.delete(node)
     else if (this.#hosts.get(node)?.page !== page) this.#hosts.set(node, { page, isFrozen: false })
     const clock = page.clock.now()
-    this.#events.push(...this.#recorder.hear(transition, clock).map((event) => shifted(event, now - clock)))
+    this.#events.push(...this.#recorder.handleTransition(transition, clock).map((event) => shifted(event, now - clock)))
   }
 
   /** Records crashes and freezes. Such pages report nothing, so they are polled at each event. */
@@ -48,7 +48,7 @@ class RunRecorder {
   }
 
   get recording(): Recording {
-    const timeline = new RecordingTimeline({ crew: [...this.#participants.values()], from: blankPicture(0), events: this.#events })
+    const timeline = new RecordingTimeline({ crew: [...this.#participants.values()], from: blankFrame(0), events: this.#events })
     return timeline.recording
   }
 }

@@ -1,8 +1,8 @@
 /** Runs one seed of the full-stack simulation: a fault phase, then the liveness check. */
 import { FaultInjector } from './fault-injector.ts'
-import { demandAgreement } from './liveness-check.ts'
+import { checkLiveness } from './liveness-check.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
-import type { Surround } from '../../../shared/sim/cluster.ts'
+import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import { describeFault, drawFaults } from './fault-schedule.ts'
 import type { Fault } from './fault-schedule.ts'
@@ -24,7 +24,7 @@ export interface RunOptions {
   readonly profile?: Partial<Profile>
   readonly faults?: readonly Fault[]
   /** Creates the network, instead of the simplified default. */
-  readonly surround?: Surround
+  readonly surround?: NetworkFactory
 }
 
 /** Everything that determines a run. */
@@ -34,7 +34,7 @@ export interface Schedule {
   readonly faults: readonly Fault[]
 }
 
-export interface WholeVerdict extends RunResult {
+export interface FullStackResult extends RunResult {
   /** The first violation that was tolerated, for example because a profile was cloned. Null in most runs. */
   readonly tolerated: Violation | null
 }
@@ -47,7 +47,7 @@ export function scheduleOf(seed: number, given: Pick<RunOptions, 'profile' | 'fa
   return { seed, profile, faults: given.faults ?? drawFaults(new Prng(seed, 'plan'), profile) }
 }
 
-export async function runSeed({ seed, trace, drain, transition, surround, ...given }: RunOptions): Promise<WholeVerdict> {
+export async function runSeed({ seed, trace, drain, transition, surround, ...given }: RunOptions): Promise<FullStackResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null, ...(drain === undefined ? {} : { drain }) })
   const { profile, faults } = scheduleOf(seed, given)
   if (simulation.isTracing) {
@@ -59,11 +59,19 @@ export async function runSeed({ seed, trace, drain, transition, surround, ...giv
   void cluster.createList(cluster.newMachine())
   injector.plan(faults)
   const end = profile.quiet + profile.chaos
-  cluster.clients.type(() => cluster.pages, profile.commandEvery, end)
-  cluster.readers.look(() => cluster.pages, 2 * profile.commandEvery, end)
+  cluster.clients.startEditing(() => cluster.pages, profile.commandEvery, end)
+  cluster.readers.startReading(() => cluster.pages, 2 * profile.commandEvery, end)
   await simulation.run(end)
-  if (simulation.violation === null) await demandAgreement(cluster, injector)
+  if (simulation.violation === null) await checkLiveness(cluster, injector)
   const { violation, tolerated, steps } = simulation
   const { invariants, oracle } = cluster
-  return { seed, violation, tolerated, steps, commits: invariants.lastCommitted, reigns: invariants.reigns, answered: oracle.answered }
+  return {
+    seed,
+    violation,
+    tolerated,
+    steps,
+    commits: invariants.lastCommitted,
+    reigns: invariants.electionCount,
+    answered: oracle.answered,
+  }
 }

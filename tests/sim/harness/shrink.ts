@@ -4,11 +4,11 @@
  */
 import { LIMITS, SESSIONS, TIMES } from '../../../shared/limits.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
-import type { Schedule, WholeVerdict } from './run.ts'
+import type { Schedule, FullStackResult } from './run.ts'
 
 export interface Shrunk {
   readonly schedule: Schedule
-  readonly violation: NonNullable<WholeVerdict['violation']>
+  readonly violation: NonNullable<FullStackResult['violation']>
   readonly runs: number
   /** The number of steps used by all runs together. */
   readonly events: number
@@ -17,7 +17,7 @@ export interface Shrunk {
 /** Returns null if this schedule violates no invariant. `onSmaller` is called with every smaller failing schedule. */
 export async function shrink(
   schedule: Schedule,
-  run: (schedule: Schedule) => Promise<WholeVerdict>,
+  run: (schedule: Schedule) => Promise<FullStackResult>,
   eventsMax: number,
   onSmaller: (schedule: Schedule) => void = () => {},
 ): Promise<Shrunk | null> {

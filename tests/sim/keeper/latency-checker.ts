@@ -5,14 +5,14 @@ import { isVoter } from '../../../shared/raft/quorum.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Browsers } from '../recovery/browsers.ts'
-import { picture } from '../recovery/run.ts'
+import { describeBrowsers } from '../recovery/run.ts'
 
 const LATENCY_MAX_MS: Millis = 5_000
 const TICK_MS: Millis = 250
 /** Two voters that vanish within this time may take the majority with them. The keeper then waits for one of them. */
 const TOGETHER_MS: Millis = 2_000
 
-export class Patience {
+export class LatencyChecker {
   readonly #browsers: Browsers
   readonly #keeper: SimMachine
   /** Since when each page has had a pending edit while connected to the keeper. */
@@ -61,7 +61,10 @@ export class Patience {
     if (isOver && leading !== undefined && leading.commitIndex === leading.log.lastIndex) this.#isExcused = false
     for (const page of pages) {
       const { client } = page
-      const isLinked = keeperPage !== undefined && client?.host.routes.peer(keeperPage.tab) !== null && keeperPage.client?.host.routes.peer(page.tab) !== null
+      const isLinked =
+        keeperPage !== undefined &&
+        client?.host.routes.peer(keeperPage.tab) !== null &&
+        keeperPage.client?.host.routes.peer(page.tab) !== null
       if (!isLinked || page.isFrozen || this.#isExcused || client === null || client.proposals.count === 0) this.#waiting.delete(page)
       else this.#check(page, simulation.now)
     }
@@ -73,6 +76,9 @@ export class Patience {
     this.#waiting.set(page, since)
     this.looked++
     if (now - since < LATENCY_MAX_MS) return
-    this.#browsers.simulation.fail('nobody waits beside a keeper', `${page.name} has waited since ${since}: ${picture(this.#browsers)}`)
+    this.#browsers.simulation.fail(
+      'nobody waits beside a keeper',
+      `${page.name} has waited since ${since}: ${describeBrowsers(this.#browsers)}`,
+    )
   }
 }

@@ -9,13 +9,13 @@ import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Browsers } from '../recovery/browsers.ts'
 import { edit } from '../recovery/workload.ts'
-import { demandReunion, profileOf } from '../recovery/run.ts'
+import { checkClustersMerge, profileOf } from '../recovery/run.ts'
 import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
-import { Patience } from './latency-checker.ts'
+import { LatencyChecker } from './latency-checker.ts'
 
-export interface KeptVerdict extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
+export interface KeeperRunResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
   /** How many times a page's pending edits were checked against the latency limit. */
   readonly looked: number
   /** How many checks found the keeper leading with other voters. */
@@ -26,7 +26,7 @@ const BUDGET = 400_000
 const FAULT_PHASE_MS: Millis = 90_000
 const PHONES_MAX = 5
 
-export async function runKeptSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeptVerdict> {
+export async function runKeeperSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<KeeperRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, {
     ...profileOf(seed),
@@ -39,12 +39,12 @@ export async function runKeptSeed({ seed, trace }: { readonly seed: number; read
   browsers.open(keeper)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(machineOf(browsers, false))
   await simulation.run(10_000)
-  const latency = new Patience(browsers, keeper)
+  const latency = new LatencyChecker(browsers, keeper)
   runWorkload(browsers, keeper, latency, prng, simulation.now + FAULT_PHASE_MS)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
   latency.end()
   for (const { seat } of browsers.pages) seat.isHidden = false
-  if (simulation.violation === null) await demandReunion(browsers)
+  if (simulation.violation === null) await checkClustersMerge(browsers)
   return { seed, violation: simulation.violation, steps: simulation.steps, looked: latency.looked, paired: latency.paired }
 }
 
@@ -55,7 +55,7 @@ function machineOf(browsers: Browsers, isKeeper: boolean): SimMachine {
 }
 
 /** Schedules random user actions and faults, one after another, until `end`. */
-function runWorkload(browsers: Browsers, keeper: SimMachine, latency: Patience, prng: Prng, end: Millis): void {
+function runWorkload(browsers: Browsers, keeper: SimMachine, latency: LatencyChecker, prng: Prng, end: Millis): void {
   const { simulation } = browsers
   let count = 0
   const later = (run: () => void): void => void simulation.after(prng.between(1_000, 20_000), () => simulation.now < end && run())
@@ -111,7 +111,7 @@ function setVisible(browsers: Browsers, page: SimPage, isVisible: boolean): void
 }
 
 /** Crashes or shuts down the keeper, and restarts it later. */
-function restart(browsers: Browsers, keeper: SimMachine, latency: Patience, prng: Prng): void {
+function restart(browsers: Browsers, keeper: SimMachine, latency: LatencyChecker, prng: Prng): void {
   const [page] = keeper.pages
   if (page === undefined) return
   latency.stop()

@@ -3,9 +3,9 @@ import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type 
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Station } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
-import { describe, endOf } from '../../support/descriptions.ts'
+import { fakeSdp, endpointOf } from '../../support/descriptions.ts'
 
-export interface Air {
+export interface ChannelNetwork {
   readonly simulation: Simulation
   /** All channels that are open or still connecting. */
   readonly channels: Set<SimChannel>
@@ -25,7 +25,7 @@ export class SimChannel implements Channel {
   readonly station: Station
   /** Everything sent from now on is lost. */
   isMute = false
-  readonly #network: Air
+  readonly #network: ChannelNetwork
   readonly #events: ChannelEvents
   readonly #number = ++count
   #other: SimChannel | null = null
@@ -36,12 +36,12 @@ export class SimChannel implements Channel {
   #bufferedBytes = 0
   #lastAt: Millis = 0
 
-  constructor(network: Air, station: Station, initiator: boolean, events: ChannelEvents) {
+  constructor(network: ChannelNetwork, station: Station, initiator: boolean, events: ChannelEvents) {
     this.#network = network
     this.station = station
     this.#events = events
     network.channels.add(this)
-    if (initiator) this.#later(1, () => events.signal({ type: 'offer', sdp: describe(this.#number) }))
+    if (initiator) this.#later(1, () => events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }))
   }
 
   send(frame: Uint8Array): boolean {
@@ -57,9 +57,9 @@ export class SimChannel implements Channel {
 
   signal(signal: ChannelSignal): void {
     if (signal.type === 'candidate') return
-    const other = [...this.#network.channels].find((one) => one.#number === endOf(signal.sdp))
+    const other = [...this.#network.channels].find((one) => one.#number === endpointOf(signal.sdp))
     if (other === undefined) return
-    if (signal.type === 'offer') this.#later(1, () => this.#events.signal({ type: 'answer', sdp: describe(this.#number) }))
+    if (signal.type === 'offer') this.#later(1, () => this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
     else this.#network.simulation.after(this.#network.handshake(), () => this.#connect(other))
   }
 
@@ -79,11 +79,12 @@ export class SimChannel implements Channel {
   }
 
   /** Re-evaluates the connection. Call it whenever reachability has changed. */
-  look(): void {
+  update(): void {
     const other = this.#other
     if (other === null) return
     this.#flush()
-    const isCut = !other.station.isAlive || !this.#network.passes(this.station, other.station) || !this.#network.passes(other.station, this.station)
+    const isCut =
+      !other.station.isAlive || !this.#network.passes(this.station, other.station) || !this.#network.passes(other.station, this.station)
     if (!isCut) this.#cutSince = null
     else if (this.#cutSince === null) {
       const since = (this.#cutSince = this.#network.simulation.now)
@@ -114,7 +115,11 @@ export class SimChannel implements Channel {
   #flush(): void {
     const { station } = this.#other!
     const before = this.#bufferedBytes
-    while (this.#inFlight.length > 0 && this.#inFlight[0]!.at <= this.#network.simulation.now && this.#network.passes(this.station, station)) {
+    while (
+      this.#inFlight.length > 0 &&
+      this.#inFlight[0]!.at <= this.#network.simulation.now &&
+      this.#network.passes(this.station, station)
+    ) {
       const { bytes, arrive } = this.#inFlight.shift()!
       this.#bufferedBytes -= bytes
       station.deliver(arrive)

@@ -3,11 +3,11 @@
  * of one browser.
  */
 import { Mesh } from '../../../shared/mesh/mesh.ts'
-import type { CrowdRules } from '../../../shared/mesh/topology.ts'
+import type { TopologyRules } from '../../../shared/mesh/topology.ts'
 import type { MeshOptions } from '../../../shared/mesh/options.ts'
 import { framesIn } from '../../../shared/mesh/server-relay.ts'
-import { Seal } from '../../../shared/mesh/encryption.ts'
-import type { SignalingClient, IntroducerEvents, LocalChannel, NearEvents } from '../../../shared/mesh/types.ts'
+import { PeerCipher } from '../../../shared/mesh/encryption.ts'
+import type { SignalingClient, SignalingEvents, LocalChannel, LocalChannelEvents } from '../../../shared/mesh/types.ts'
 import type { Clock, Millis, TabId, Transport } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import { Barriers, type OnSent } from '../../../shared/sim/network.ts'
@@ -15,7 +15,7 @@ import type { Prng } from '../../../shared/sim/prng.ts'
 import type { NetworkProfile } from '../../../shared/sim/parameters.ts'
 import type { Barrier, Station, SimulationNetwork } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
-import { SimChannel, type Air } from './channel.ts'
+import { SimChannel, type ChannelNetwork } from './channel.ts'
 
 /** Latency range from one page through the signaling server to another. */
 const SIGNALING_MS: readonly [Millis, Millis] = [1, 20]
@@ -26,14 +26,14 @@ const KEY = new Uint8Array(32)
 /** A page's attachment to the network. */
 interface Endpoint {
   readonly station: Station
-  events: IntroducerEvents | null
-  near: NearEvents | null
+  events: SignalingEvents | null
+  near: LocalChannelEvents | null
   isIntroduced: boolean
   /** Arrival time of the signaling server's last event, to keep events in order. */
   newsAt: Millis
 }
 
-export class MeshNetwork implements SimulationNetwork, Air {
+export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   readonly simulation: Simulation
   readonly prng: Prng
   readonly channels = new Set<SimChannel>()
@@ -43,7 +43,7 @@ export class MeshNetwork implements SimulationNetwork, Air {
   readonly #sent: OnSent
   /** A permanent barrier, which `heal` does not remove. */
   readonly #permanentCut: Barrier
-  readonly #topologyRules: CrowdRules
+  readonly #topologyRules: TopologyRules
   readonly #endpoints = new Map<TabId, Endpoint>()
   readonly #barriers = new Barriers()
   readonly #meshes: Mesh[] = []
@@ -61,7 +61,7 @@ export class MeshNetwork implements SimulationNetwork, Air {
     this.#profile = profile
     this.#sent = sent
     this.#permanentCut = permanentCut
-    this.#topologyRules = { others: linkedTabs, isSparing: () => true }
+    this.#topologyRules = { others: linkedTabs, supportsSparse: () => true }
   }
 
   transport(station: Station, clock: Clock): Transport {
@@ -70,13 +70,13 @@ export class MeshNetwork implements SimulationNetwork, Air {
     const options: MeshOptions = {
       tab: station.tab,
       clock,
-      seal: new Seal(KEY, station.tab),
-      crowd: this.#topologyRules,
+      cipher: new PeerCipher(KEY, station.tab),
+      topologyRules: this.#topologyRules,
       isProven: () => true,
       admits: () => false,
-      openNear: (events) => this.#openLocalChannel(endpoint, events),
+      openLocalChannel: (events) => this.#openLocalChannel(endpoint, events),
       openChannel: ({ initiator }, events) => new SimChannel(this, station, initiator, events),
-      introduce: (events) => this.#connectSignaling(endpoint, events),
+      openSignaling: (events) => this.#connectSignaling(endpoint, events),
     }
     const leaving = (): void => {
       for (const one of this.channels) if (one.station === station) one.isMute = this.prng.chance(this.#profile().farewellLoss)
@@ -96,14 +96,14 @@ export class MeshNetwork implements SimulationNetwork, Air {
     if (to !== undefined) this.#sent(from, to.station, message)
   }
 
-  look(): void {
+  updateLinks(): void {
     for (const endpoint of this.#endpoints.values()) if (!endpoint.station.isAlive) this.#died(endpoint)
-    for (const channel of this.channels) channel.look()
+    for (const channel of this.channels) channel.update()
   }
 
   block(barrier: Barrier): void {
     this.#barriers.block(barrier)
-    this.look()
+    this.updateLinks()
   }
 
   clog(barrier: Barrier, delay: Millis): void {
@@ -112,13 +112,13 @@ export class MeshNetwork implements SimulationNetwork, Air {
 
   free(barrier: Barrier): void {
     this.#barriers.free(barrier)
-    this.look()
+    this.updateLinks()
   }
 
   heal(): void {
     this.#barriers.heal()
     this.signaling(true)
-    this.look()
+    this.updateLinks()
   }
 
   signaling(isUp: boolean): void {
@@ -145,7 +145,7 @@ export class MeshNetwork implements SimulationNetwork, Air {
     return this.prng.between(...this.#profile().handshake)
   }
 
-  #connectSignaling(endpoint: Endpoint, events: IntroducerEvents): SignalingClient {
+  #connectSignaling(endpoint: Endpoint, events: SignalingEvents): SignalingClient {
     endpoint.events = events
     this.#join(endpoint)
     return {
@@ -172,14 +172,15 @@ export class MeshNetwork implements SimulationNetwork, Air {
   }
 
   /** Delivers a signaling event to a page, in order. */
-  #notify(endpoint: Endpoint, notify: (events: IntroducerEvents) => void): void {
+  #notify(endpoint: Endpoint, notify: (events: SignalingEvents) => void): void {
     endpoint.newsAt = Math.max(endpoint.newsAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
     this.simulation.at(endpoint.newsAt, () => endpoint.station.deliver(() => notify(endpoint.events!)))
   }
 
   #died(endpoint: Endpoint): void {
     this.#endpoints.delete(endpoint.station.tab)
-    if (endpoint.isIntroduced) this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(endpoint))
+    if (endpoint.isIntroduced)
+      this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(endpoint))
   }
 
   #leave(endpoint: Endpoint): void {
@@ -188,18 +189,18 @@ export class MeshNetwork implements SimulationNetwork, Air {
     for (const other of this.#endpoints.values()) if (other.isIntroduced) this.#notify(other, (events) => events.left(endpoint.station.tab))
   }
 
-  #openLocalChannel(endpoint: Endpoint, events: NearEvents): LocalChannel {
+  #openLocalChannel(endpoint: Endpoint, events: LocalChannelEvents): LocalChannel {
     const { tab, machine } = endpoint.station
     endpoint.near = events
     const neighbours = (to: TabId | null): readonly Endpoint[] =>
       [...this.#endpoints.values()].filter(
         ({ station }) => station.machine === machine && station.tab !== tab && (to ?? station.tab) === station.tab,
       )
-    const notify = ({ station, near }: Endpoint, what: (events: NearEvents) => void): void => {
+    const notify = ({ station, near }: Endpoint, what: (events: LocalChannelEvents) => void): void => {
       if (near !== null) this.simulation.after(1, () => station.deliver(() => what(near)))
     }
     return {
-      call(to) {
+      probe(to) {
         for (const other of neighbours(to)) {
           notify(other, (events) => events.here(tab))
           if (other.near !== null) notify(endpoint, (events) => events.here(other.station.tab))

@@ -10,14 +10,14 @@ import type { RunResult } from '../harness/run-result.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { MeshNetwork } from './network.ts'
 
-export interface MeshVerdict extends RunResult {
+export interface MeshRunResult extends RunResult {
   /** Number of fragments that pages relayed for their peers. */
   readonly carried: number
   /** Number of signals in which the server relayed frames. */
   readonly byServer: number
 }
 
-export async function runMeshSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<MeshVerdict> {
+export async function runMeshSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<MeshRunResult> {
   let network: MeshNetwork | null = null
   const prng = new Prng(seed, 'apart')
   const permanentCut = drawPermanentCut(prng)

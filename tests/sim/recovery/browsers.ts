@@ -1,6 +1,6 @@
 /** Simulated browsers whose list may split into several clusters. Each cluster has its own safety checker. */
 import type { NodeId } from '../../../shared/host/ports.ts'
-import { found } from '../../../shared/list-client/create-list.ts'
+import { createListNode } from '../../../shared/list-client/create-list.ts'
 import { conflictsIn } from '../../../shared/list-client/conflicts.ts'
 import type { AppliedCommand } from '../../../shared/list-client/list-replica.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
@@ -10,7 +10,7 @@ import { decodeRecord } from '../../../shared/wire/journal-record.ts'
 import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
-import { overhear, type Station } from '../../../shared/sim/transport.ts'
+import { messagesInFrame, type Station } from '../../../shared/sim/transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
@@ -104,7 +104,7 @@ export class Browsers implements PageOwner {
     const { disk, registry, clock, randomId } = page.options
     const node = randomId()
     this.simulation.answered()
-    const created = await found(
+    const created = await createListNode(
       disk,
       { node, machine: machine.id, cluster: FIRST, nonce: randomId(), at: clock.wall() },
       'the list',
@@ -121,7 +121,7 @@ export class Browsers implements PageOwner {
     if (tab.page !== null || (machine.isGuest && machine.pages.length > 0)) return
     if (machine.isGuest) this.wipe(machine)
     const page = new SimPage(this, machine, tab)
-    machine.keep(tab)
+    machine.addTab(tab)
     tab.page = page
     this.simulation.trace(page.name, 'opens')
     this.load(page)
@@ -158,7 +158,7 @@ export class Browsers implements PageOwner {
   wipe(machine: SimMachine): void {
     this.simulation.trace(`machine ${machine.index + 1}`, 'is wiped')
     for (const page of machine.pages) page.crash()
-    this.hearListed(machine)
+    this.recordConflicts(machine)
     machine.wipe()
   }
 
@@ -181,7 +181,7 @@ export class Browsers implements PageOwner {
     this.simulation.trace(`machine ${machine.index + 1}`, 'is restored from a backup')
     this.restored++
     for (const page of machine.pages) page.crash()
-    this.hearListed(machine)
+    this.recordConflicts(machine)
     for (const storage of [machine.storage, backup]) this.distrust(storage)
     machine.restore(backup.copy(''))
   }
@@ -198,7 +198,7 @@ export class Browsers implements PageOwner {
     this.open(twin)
   }
 
-  isLawless(cluster: ClusterId): boolean {
+  isUnchecked(cluster: ClusterId): boolean {
     return this.#unchecked.has(cluster)
   }
 
@@ -214,7 +214,7 @@ export class Browsers implements PageOwner {
   }
 
   /** Records the conflicts that this browser and its list hold, because the browser may be lost before it can show them. */
-  hearListed({ storage, pages }: SimMachine): void {
+  recordConflicts({ storage, pages }: SimMachine): void {
     for (const { client } of pages) this.truth.list(client?.replica.conflicts.open ?? [])
     this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
   }
@@ -248,16 +248,16 @@ export class Browsers implements PageOwner {
     })
   }
 
-  kept(): void {}
+  commandStored(): void {}
 
   settled(): void {}
 
   changed(page: SimPage, nodes: readonly RaftNode[]): void {
     for (const [cluster, invariants] of this.#invariants) {
       const those = nodes.filter(({ id }) => this.#clusterOf.get(id) === cluster)
-      invariants.look(page, those)
+      invariants.checkNodes(page, those)
     }
-    this.sights.look()
+    this.sights.check()
   }
 
   died(page: SimPage): void {
@@ -272,7 +272,7 @@ export class Browsers implements PageOwner {
   }
 
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
-    for (const message of overhear(bytes)) {
+    for (const message of messagesInFrame(bytes)) {
       this.#invariantsOf(message.from)?.sent(message)
       if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
         this.simulation.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)

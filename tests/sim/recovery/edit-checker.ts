@@ -3,7 +3,7 @@ import type { AppliedCommand, ListReplica } from '../../../shared/list-client/li
 import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { commandId, sessionOf } from '../../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../../shared/list/commands.ts'
-import { Values } from './value-checker.ts'
+import { ValueChecker } from './value-checker.ts'
 import type { Writer } from './value-checker.ts'
 
 type Edit = Extract<Command, { type: 'edit' }>
@@ -20,7 +20,7 @@ export class HistoryChecker {
   readonly #listed = new Set<string>()
   /** Items whose holder appeared in a conflict. */
   readonly #listedTakes = new Set<ItemId>()
-  readonly #values = new Values()
+  readonly #values = new ValueChecker()
   #isNameListed = false
 
   /** Records a submitted command, whether or not it is agreed later. */

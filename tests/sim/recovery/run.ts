@@ -13,10 +13,10 @@ import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { Browsers } from './browsers.ts'
-import { decide, edit, goOn } from './workload.ts'
+import { resolveConflict, edit, pressForceNewCluster } from './workload.ts'
 
 /** The result of a run, with counts of what it exercised. */
-export interface PartedVerdict extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
+export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
   readonly clusters: number
   /** Commands that a page showed as agreed and that some disk still had at the end. */
   readonly survivors: number
@@ -37,7 +37,7 @@ const STEP: Millis = 250
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
-export async function runPartedSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<PartedVerdict> {
+export async function runQuorumLossSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, profileOf(seed))
   const prng = simulation.prng('people')
@@ -47,7 +47,7 @@ export async function runPartedSeed({ seed, trace }: { readonly seed: number; re
   await simulation.run(8_000)
   runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
-  if (simulation.violation === null) await demandReunion(browsers)
+  if (simulation.violation === null) await checkClustersMerge(browsers)
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
   return { seed, violation, steps, clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
@@ -89,9 +89,10 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis): void {
     const page = browsers.pages.length === 0 ? null : prng.pick(browsers.pages)
     const kind = prng.below(100)
     if (kind < 57 && page !== null) edit(browsers, page, prng, `text ${++count}`)
-    else if (kind < 59 && page !== null) decide(browsers, page, prng)
-    else if (kind < 70 && page !== null) goOn(browsers, page)
-    else if (kind < 71) for (const one of browsers.pages) simulation.after(prng.between(0, 1_000), () => goOn(browsers, one))
+    else if (kind < 59 && page !== null) resolveConflict(browsers, page, prng)
+    else if (kind < 70 && page !== null) pressForceNewCluster(browsers, page)
+    else if (kind < 71)
+      for (const one of browsers.pages) simulation.after(prng.between(0, 1_000), () => pressForceNewCluster(browsers, one))
     else if (kind < 75 && page !== null) page.leave()
     else if (kind < 77 && page !== null) {
       page.freeze()
@@ -142,7 +143,7 @@ function lose(browsers: Browsers, machine: SimMachine, onlyJournals: boolean): v
 }
 
 /** Heals everything and checks that all clusters merge. Users force a new cluster only if there is no leader at all. */
-export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
+export async function checkClustersMerge(browsers: CheckedBrowsers): Promise<void> {
   const { machines, network, truth, simulation } = browsers
   // No browser is lost from here on.
   browsers.doomed = null
@@ -155,7 +156,7 @@ export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   const hasLeader = (): boolean => browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))
   for (let presses = 0; !hasLeader() && presses < 5; presses++) {
     const page = browsers.pages.find(({ client }) => client instanceof ListClient && client.canForceNewCluster)
-    for (const one of page === undefined ? browsers.pages : [page]) goOn(browsers, one)
+    for (const one of page === undefined ? browsers.pages : [page]) pressForceNewCluster(browsers, one)
     await simulation.run(simulation.now + 20_000)
     browsers.reloadAsked()
   }
@@ -163,7 +164,7 @@ export async function demandReunion(browsers: CheckedBrowsers): Promise<void> {
   // If every copy was wiped, there is no list any more.
   if (browsers.copies.length === 0 && truth.required.length === 0) return
   while (simulation.violation === null && !areMerged(browsers)) {
-    if (simulation.now >= end) simulation.fail('all come together', picture(browsers))
+    if (simulation.now >= end) simulation.fail('all come together', describeBrowsers(browsers))
     else await simulation.run(simulation.now + STEP)
     browsers.reloadAsked()
   }
@@ -183,7 +184,7 @@ function areMerged({ machines, pages }: Browsers): boolean {
   return clusters.size === 1 && applied.size === 1 && leaders.length === 1 && hasNothingPending && !hasOld
 }
 
-export function picture({ machines }: Browsers): string {
+export function describeBrowsers({ machines }: Browsers): string {
   return machines
     .flatMap(({ index, pages, storage }) => [
       `machine ${index + 1} stores ${JSON.stringify([...storage.nodes.values()])}`,

@@ -26,7 +26,7 @@ type Single = Exclude<Settable, 'text' | 'place'>
 
 const INITIAL: { readonly [what in Exclude<Single, 'name'>]: Value } = { done: false, presence: true, holder: null }
 
-export class Values {
+export class ValueChecker {
   readonly #writes = new Map<string, ValueWrite[]>()
 
   given(id: CommandId, command: Command, { page, replica }: Writer): void {

@@ -39,7 +39,7 @@ export class VisibilityChecker {
   }
 
   /** Checks all browsers, at most once per `INTERVAL_MS`. Call it whenever a page may have changed. */
-  look(): void {
+  check(): void {
     const { machines, restored, simulation } = this.#browsers
     if (simulation.now - this.#checkedAt < INTERVAL_MS) return
     this.#checkedAt = simulation.now
@@ -80,7 +80,8 @@ export class VisibilityChecker {
   /** True if the page has finished joining and shows its replica as the list. */
   #hasArrived(page: SimPage, client: ListClient): boolean {
     const copy = ownCopy(client)
-    const isCaughtUp = copy !== null && copy.isMember && copy.committedElsewhere > 0 && client.replica.lastApplied >= copy.committedElsewhere
+    const isCaughtUp =
+      copy !== null && copy.isMember && copy.committedElsewhere > 0 && client.replica.lastApplied >= copy.committedElsewhere
     if (client.replica.lastApplied > 0 && (client.hadStored || isCaughtUp)) this.#arrived.add(page)
     // A page of an older build cannot read all of a newer list, and asks its user to reload.
     return this.#arrived.has(page) && client.phase.at === 'here' && client.replica.stop === null

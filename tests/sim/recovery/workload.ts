@@ -1,6 +1,6 @@
 /** The users' actions in the quorum-loss and keeper simulations, as the commands that the page would submit. */
 import { ListClient } from '../../../shared/list-client/list-client.ts'
-import { underWay } from '../../../shared/list-client/pending-commands.ts'
+import { pendingCommands } from '../../../shared/list-client/pending-commands.ts'
 import { CONDITION_LEVEL, TAKE_LEVEL } from '../../../shared/limits.ts'
 import { commandId, END, forLevel } from '../../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../../shared/list/commands.ts'
@@ -27,7 +27,7 @@ export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string
     const { client } = page
     if (client === null || client.host.main === null) return
     const { level } = client.replica
-    const seen = overlay(level, client.replica.agreed, underWay(client)).list
+    const seen = overlay(level, client.replica.agreed, pendingCommands(client)).list
     const stacks = stacksOf.get(page) ?? { undo: [], redo: [] }
     stacksOf.set(page, stacks)
     const roll = prng.below(12)
@@ -75,7 +75,7 @@ function changeOf(item: Item, kind: number, other: Item, text: string): Command 
 }
 
 /** Resolves a random conflict, by using the other version or keeping the current one. */
-export function decide(browsers: Browsers, page: SimPage, prng: Prng): void {
+export function resolveConflict(browsers: Browsers, page: SimPage, prng: Prng): void {
   page.deliver(() => {
     const { client } = page
     if (!(client instanceof ListClient) || client.conflicts.length === 0 || client.host.main === null) return
@@ -93,7 +93,7 @@ export function decide(browsers: Browsers, page: SimPage, prng: Prng): void {
 }
 
 /** Forces a new cluster, if the page offers that. */
-export function goOn({ simulation }: Browsers, page: SimPage): void {
+export function pressForceNewCluster({ simulation }: Browsers, page: SimPage): void {
   page.deliver(() => {
     if (!(page.client instanceof ListClient) || !page.client.canForceNewCluster) return
     simulation.trace(page.name, 'goes on without the others')

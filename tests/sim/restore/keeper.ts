@@ -93,10 +93,10 @@ export class SimKeeper {
       clock: page.clock,
       beginLeaving: () => void (page.seat.isHidden = true),
       leave: () => this.#left(page),
-      inTrouble: (reason) => this.#deployment.simulation.after(0, () => this.#giveUp(page, reason)),
+      onFailure: (reason) => this.#deployment.simulation.after(0, () => this.#giveUp(page, reason)),
     })
     this.#member.update()
-    if (this.#wasRestored) this.#member.goOn()
+    if (this.#wasRestored) this.#member.forceWhenPossible()
     this.#wasRestored = false
   }
 

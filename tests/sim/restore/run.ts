@@ -2,14 +2,14 @@
  * One run in which the storage of servers and browsers is restored, emptied or damaged, and users press Keep, Stop and "Go on without it".
  * At the end, every browser opens the list. See `StateChecker` and `EditChecker` for the invariants.
  */
-import { isLed } from '../../../shared/host/hosted-nodes.ts'
+import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
 import { REPLICA } from '../../../shared/limits.ts'
 import { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
-import { edit, goOn } from '../recovery/workload.ts'
-import { picture, profileOf } from '../recovery/run.ts'
-import type { PartedVerdict } from '../recovery/run.ts'
+import { edit, pressForceNewCluster } from '../recovery/workload.ts'
+import { describeBrowsers, profileOf } from '../recovery/run.ts'
+import type { QuorumLossResult } from '../recovery/run.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { Deployment } from './deployment.ts'
@@ -24,7 +24,7 @@ export interface RecoveryOptions {
 }
 
 /** The result of a run. Here `restored` counts all storage faults. */
-export interface RecoveryResult extends PartedVerdict {
+export interface RecoveryResult extends QuorumLossResult {
   /** How many times two members met with different states and detected that in time. */
   readonly diverged: number
 }
@@ -72,12 +72,12 @@ function watch(deployment: Deployment, waiting: ReadonlyMap<string, Millis>): vo
   const still = new Map<string, Millis>()
   for (const { name, tab, client, isFrozen } of tabs) {
     const [oldest] = client?.proposals.pending() ?? []
-    if (oldest === undefined || isFrozen || !isLed(client!.host.main)) continue
+    if (oldest === undefined || isFrozen || !hasKnownLeader(client!.host.main)) continue
     const command = `${oldest.session}.${oldest.seq} of ${name} (${tab})`
     const since = waiting.get(command) ?? simulation.now
     still.set(command, since)
     if (simulation.now - since >= AGREED_WITHIN)
-      simulation.fail('no edit is stuck', `${command} waits beside a leader\n${picture(deployment)}`)
+      simulation.fail('no edit is stuck', `${command} waits beside a leader\n${describeBrowsers(deployment)}`)
   }
   simulation.after(TICK, () => watch(deployment, still))
 }
@@ -108,12 +108,12 @@ async function runUntilMerged(deployment: Deployment): Promise<boolean> {
     if (deployment.pages.some(leads)) lastLeaderAt = simulation.now
     if (simulation.now - lastLeaderAt >= LEADERLESS) {
       if (deployment.copies.length === 0 && deployment.truth.required.length === 0) return false
-      if (isIntact(deployment)) simulation.fail('a leader without a press', picture(deployment))
+      if (isIntact(deployment)) simulation.fail('a leader without a press', describeBrowsers(deployment))
       const page = deployment.tabs.find(({ client }) => client instanceof ListClient && client.canForceNewCluster)
-      if (page !== undefined) goOn(deployment, page)
+      if (page !== undefined) pressForceNewCluster(deployment, page)
       lastLeaderAt = simulation.now
     }
-    if (simulation.now >= end) simulation.fail('all unite', picture(deployment))
+    if (simulation.now >= end) simulation.fail('all unite', describeBrowsers(deployment))
     await simulation.run(simulation.now + TICK)
   }
   return simulation.violation === null
@@ -129,7 +129,7 @@ function isIntact({ storageFaults, damaged, browsers }: Deployment): boolean {
 
 function isMerged({ pages, keepers }: Deployment): boolean {
   const isSettled = ({ client }: SimPage): boolean =>
-    client instanceof ListClient && client.phase.at === 'here' && client.proposals.count === 0 && client.areCopiesIn
+    client instanceof ListClient && client.phase.at === 'here' && client.proposals.count === 0 && client.isReconciled
   return (
     keepers.every(({ isReady, keeps, machine }) => isReady && keeps === machine.pages.length > 0) &&
     pages.every(isSettled) &&

@@ -3,7 +3,7 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
-import { decide, edit, goOn } from '../recovery/workload.ts'
+import { resolveConflict, edit, pressForceNewCluster } from '../recovery/workload.ts'
 import type { Deployment } from './deployment.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -84,10 +84,10 @@ export class Workload {
 
   #act(page: SimPage): void {
     const prng = this.#prng
-    if (prng.chance(this.#scenario.impatience)) goOn(this.#deployment, page)
+    if (prng.chance(this.#scenario.impatience)) pressForceNewCluster(this.#deployment, page)
     if (!this.#hasPressedKeep && prng.chance(0.12)) this.keep()
     if (this.#scenario.faults.includes('keep and stop') && prng.chance(0.08)) this.#press(false)
-    if (prng.chance(0.05)) decide(this.#deployment, page, prng)
+    if (prng.chance(0.05)) resolveConflict(this.#deployment, page, prng)
     else edit(this.#deployment, page, prng, `w${++this.#edits}w`)
   }
 

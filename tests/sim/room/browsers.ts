@@ -1,12 +1,12 @@
 /** Simulated browsers in a room whose only command increments a counter. Within one history, each number may be returned only once (O1). */
 import { ClusterClient } from '../../../shared/recovery/cluster-client.ts'
-import { isLed } from '../../../shared/host/hosted-nodes.ts'
+import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
-import { beginWith, storeFounder } from '../../../shared/supervisor/create-node.ts'
+import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../../shared/room/payload.ts'
-import { roomKind } from '../../../shared/room/recovery-strategy.ts'
+import { roomRecoveryStrategy } from '../../../shared/room/recovery-strategy.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { SimPage } from '../../../shared/sim/page.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
@@ -28,14 +28,14 @@ export class RoomBrowsers extends Browsers {
   readonly #unanswered = new Map<string, SimPage>()
   #submitted = 0
 
-  async foundRoom(machine: SimMachine): Promise<void> {
+  async createRoom(machine: SimMachine): Promise<void> {
     const tab = machine.newTab(null)
     const page = new SimPage(this, machine, tab)
     const { disk, clock } = page.options
     const state = this.#replicaWith(() => clock.wall())
     state.begin(START, Math.round(clock.wall()))
     this.simulation.answered()
-    await storeFounder(page.options, { cluster: FIRST }, (identity) => beginWith(disk, identity, state))
+    await storeFirstNode(page.options, { cluster: FIRST }, (identity) => createSeededNode(disk, identity, state))
     page.crash()
     this.open(machine, tab)
     this.#compareStates()
@@ -44,7 +44,7 @@ export class RoomBrowsers extends Browsers {
   /** Submits the increment command in this page. */
   add(page: SimPage): void {
     page.deliver(() => {
-      const client = this.lifeOf(page)
+      const client = this.clientOf(page)
       if (client === null || client.proposals.count >= WAITING_MAX) return
       const id = `c${++this.#submitted}`
       this.simulation.trace(page.name, `gives ${id} as ${client.proposals.session}.${client.proposals.nextSeq}`)
@@ -53,17 +53,17 @@ export class RoomBrowsers extends Browsers {
     })
   }
 
-  /** Forces a new cluster in this page, as the app's `goOn` does. */
+  /** Forces a new cluster in this page, as the app's `pressForceNewCluster` does. */
   forceNewCluster(page: SimPage): void {
     page.deliver(() => {
-      const client = this.lifeOf(page)
+      const client = this.clientOf(page)
       if (client?.canForceNewCluster !== true) return
       this.simulation.trace(page.name, 'forces a new cluster')
       void client.forceNewCluster()
     })
   }
 
-  lifeOf(page: SimPage): ClusterClient<RoomAnswer, RoomReplica> | null {
+  clientOf(page: SimPage): ClusterClient<RoomAnswer, RoomReplica> | null {
     return this.#clients.get(page) ?? null
   }
 
@@ -74,12 +74,12 @@ export class RoomBrowsers extends Browsers {
 
   /** The counter value that each page shows. */
   get counts(): readonly number[] {
-    return this.pages.map((page) => counterOf(this.lifeOf(page)?.replica).count)
+    return this.pages.map((page) => counterOf(this.clientOf(page)?.replica).count)
   }
 
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
     super.changed(page, nodes)
-    this.commands.handleState(page, counterOf(this.lifeOf(page)?.replica))
+    this.commands.handleState(page, counterOf(this.clientOf(page)?.replica))
   }
 
   override died(page: SimPage): void {
@@ -89,7 +89,7 @@ export class RoomBrowsers extends Browsers {
 
   override stopped(page: SimPage, node: NodeId): void {
     this.simulation.after(1, () => {
-      const phase = this.lifeOf(page)?.phase
+      const phase = this.clientOf(page)?.phase
       if (phase?.at !== 'stopped' || (this.restored > 0 && phase.why.why === 'copied')) return
       this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
     })
@@ -98,17 +98,18 @@ export class RoomBrowsers extends Browsers {
   protected override load(page: SimPage): void {
     const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
     page.load(
-      (changed) => new ClusterClient({ ...page.options, replication }, roomKind(replication, rules, page.name), { changed }).begin(),
+      (changed) =>
+        new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), { changed }).begin(),
       (client) => this.#clients.set(page, client),
     )
   }
 
   #compareStates(): void {
     const members = this.pages.flatMap((page): readonly ActiveMember[] => {
-      const client = this.lifeOf(page)
+      const client = this.clientOf(page)
       if (client === null || client.isMoving || page.isFrozen) return []
       const { cluster, main, routes } = client.host
-      return [{ page, cluster, replica: client.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: isLed(main) }]
+      return [{ page, cluster, replica: client.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: hasKnownLeader(main) }]
     })
     this.#divergence.check(members, this.restored > 0)
     this.simulation.after(COMPARE_EVERY, () => this.#compareStates())

@@ -1,6 +1,6 @@
 /** The app of the room simulation: one command, which counts and records how often it was run for each id. */
 import { plain } from '../../../shared/room/draft.ts'
-import { packGiven } from '../../../shared/room/payload.ts'
+import { packCall } from '../../../shared/room/payload.ts'
 import type { RoomReplica, Rules } from '../../../shared/room/room-replica.ts'
 
 export interface Counter {
@@ -18,7 +18,7 @@ export const COMMANDS: Rules['commands'] = {
 }
 
 export function addCommand(id: string): Uint8Array {
-  return packGiven({ name: 'add', argument: id, by: 'somebody', version: 1 })
+  return packCall({ name: 'add', argument: id, by: 'somebody', version: 1 })
 }
 
 export function counterOf(replica: RoomReplica | null | undefined): Readonly<Counter> {

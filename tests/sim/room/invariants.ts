@@ -1,6 +1,6 @@
 /** The two invariants of every room simulation: members do not diverge, and no agreed command is lost or run twice. */
 import type { Millis } from '../../../shared/host/ports.ts'
-import { afterLog, agreedLog, storedLog, type StoredLog } from '../../../shared/supervisor/stored-log.ts'
+import { replayLog, agreedLog, storedLog, type StoredLog } from '../../../shared/supervisor/stored-log.ts'
 import type { RoomReplica } from '../../../shared/room/room-replica.ts'
 import { replay, type Replayed } from '../../../shared/wire/journal-replay.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
@@ -135,7 +135,7 @@ export class CommandChecker {
       const read = replay([...records].map(([number, bytes]) => ({ number, bytes })).toSorted((a, b) => a.number - b.number))
       // A journal is found only through its record in the registry.
       if (!read.ok || !storage.nodes.has(node)) continue
-      for (const id of Object.keys(counterOf(afterLog(this.#empty(), logOf(read.value))).runs)) ids.add(id)
+      for (const id of Object.keys(counterOf(replayLog(this.#empty(), logOf(read.value))).runs)) ids.add(id)
     }
     return ids
   }

@@ -34,7 +34,7 @@ export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: numb
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
   const prng = simulation.prng('people')
   const faults = new RoomFaults(browsers, prng)
-  void browsers.foundRoom(faults.newMachine())
+  void browsers.createRoom(faults.newMachine())
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(faults.newMachine())
   await simulation.run(8_000)
@@ -146,35 +146,35 @@ async function checkReconciliation(browsers: RoomBrowsers): Promise<void> {
     if (browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))) lastLeaderAt = simulation.now
     if (simulation.now - lastLeaderAt >= FORCE_AFTER) for (const page of browsers.pages) browsers.forceNewCluster(page)
   } while (simulation.violation === null && !areReconciled(browsers) && simulation.now < end)
-  const hasRoom = browsers.pages.some((page) => (browsers.lifeOf(page)?.replica.lastApplied ?? 0) > 0)
+  const hasRoom = browsers.pages.some((page) => (browsers.clientOf(page)?.replica.lastApplied ?? 0) > 0)
   if (hasRoom && !areReconciled(browsers)) simulation.fail('all members end in one cluster with one state', describe(browsers))
   if (hasRoom && browsers.unanswered.length > 0) simulation.fail('every caller gets an answer', browsers.unanswered.join())
-  browsers.commands.checkFinal(counterOf(browsers.lifeOf(browsers.pages[0]!)?.replica))
+  browsers.commands.checkFinal(counterOf(browsers.clientOf(browsers.pages[0]!)?.replica))
 }
 
 /** Reloads stopped pages. A page whose storage was restored asks for a reload, and a member with a folder restarts by itself (O9). */
 function reloadStopped(browsers: RoomBrowsers): void {
   for (const page of browsers.pages) {
-    if (browsers.lifeOf(page)?.phase.at === 'stopped') browsers.simulation.after(500, () => page.isAlive && browsers.reload(page))
+    if (browsers.clientOf(page)?.phase.at === 'stopped') browsers.simulation.after(500, () => page.isAlive && browsers.reload(page))
   }
 }
 
 function areReconciled(browsers: RoomBrowsers): boolean {
-  const clients = browsers.pages.map((page) => browsers.lifeOf(page))
+  const clients = browsers.pages.map((page) => browsers.clientOf(page))
   const places = new Set(
     clients.map((client) => JSON.stringify([client?.host.cluster, client?.replica.lastApplied, counterOf(client?.replica)])),
   )
   const isSettled = clients.every(
-    (client) => client !== null && client.areCopiesIn && client.proposals.count === 0 && client.status.leader !== null,
+    (client) => client !== null && client.isReconciled && client.proposals.count === 0 && client.status.leader !== null,
   )
   return places.size === 1 && isSettled
 }
 
 function describe(browsers: RoomBrowsers): string {
   const lines = browsers.pages.map((page) => {
-    const client = browsers.lifeOf(page)
+    const client = browsers.clientOf(page)
     if (client === null) return `${page.name} is loading`
-    const { host, replica, status, proposals, isMoving, areCopiesIn } = client
+    const { host, replica, status, proposals, isMoving, isReconciled: areCopiesIn } = client
     const pending = proposals.pending().map(({ session, seq }) => `${session}.${seq}`)
     const facts = { cluster: host.cluster, leader: status.leader, applied: replica.lastApplied, isMoving, areCopiesIn, pending }
     return `${page.name} ${client.phase.at} ${JSON.stringify(facts)}`

@@ -9,18 +9,18 @@ import type { Trace } from '../../../shared/sim/simulation.ts'
 import { counterOf } from './counter.ts'
 import { RoomBrowsers } from './browsers.ts'
 
-export type CountedVerdict = Pick<RunResult, 'seed' | 'violation' | 'steps' | 'answered'>
+export type RoomRunResult = Pick<RunResult, 'seed' | 'violation' | 'steps' | 'answered'>
 
 const BUDGET = 200_000
 const FAULT_PHASE_MS: Millis = 30_000
 const SETTLE: Millis = 60_000
 const MACHINES_MAX = 4
 
-export async function runCountedSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<CountedVerdict> {
+export async function runRoomSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), restAfter: Infinity })
   const prng = simulation.prng('people')
-  void browsers.foundRoom(browsers.newMachine())
+  void browsers.createRoom(browsers.newMachine())
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(6_000)
@@ -75,12 +75,14 @@ async function checkSameCount(browsers: RoomBrowsers): Promise<void> {
   for (const page of browsers.pages) page.thaw()
   for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   const isDone = (): boolean =>
-    browsers.pages.every((page) => browsers.lifeOf(page)?.proposals.count === 0) && new Set(browsers.counts).size === 1 && browsers.counts[0]! > 0
+    browsers.pages.every((page) => browsers.clientOf(page)?.proposals.count === 0) &&
+    new Set(browsers.counts).size === 1 &&
+    browsers.counts[0]! > 0
   const end = simulation.now + SETTLE
   while (simulation.violation === null && !isDone() && simulation.now < end) await simulation.run(simulation.now + 100)
   if (simulation.violation !== null) return
   if (!isDone()) return simulation.fail('all come to the same count', browsers.counts.join())
-  browsers.commands.checkFinal(counterOf(browsers.lifeOf(browsers.pages[0]!)?.replica))
+  browsers.commands.checkFinal(counterOf(browsers.clientOf(browsers.pages[0]!)?.replica))
   const most = Math.max(...[...browsers.answers].map(Number))
   if (browsers.counts[0]! < most) simulation.fail('no answer is lost', `${most} was answered, and the count is ${browsers.counts[0]!}`)
 }

@@ -1,6 +1,6 @@
 /** A page with only a mesh, which tests control through `probe`. Bytes are passed as base64. */
-import { openMeshLater, type LazyMesh } from '../../../client/network/lazy-mesh.ts'
-import { openLoaded } from '../../../client/network/load-mesh.ts'
+import { openLazyMesh, type LazyMesh } from '../../../client/network/lazy-mesh.ts'
+import { loadAndOpenMesh } from '../../../client/network/load-mesh.ts'
 import type { Clock } from '../../../shared/host/ports.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { Recorder, type TransportEvent } from '../recorder.ts'
@@ -29,7 +29,7 @@ let opened: { readonly mesh: LazyMesh; readonly recorder: Recorder } | null = nu
 
 const probe = {
   open({ secret, ...options }: ProbeOptions): void {
-    const mesh = openMeshLater({ ...options, keys: keysOf(secret), clock, admits: () => false }, openLoaded)
+    const mesh = openLazyMesh({ ...options, keys: keysOf(secret), clock, admits: () => false }, loadAndOpenMesh)
     opened = { mesh, recorder: new Recorder(mesh) }
   },
   call: (name: string, args: readonly unknown[]): void => opened!.recorder.call(name, args),

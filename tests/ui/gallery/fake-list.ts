@@ -3,7 +3,7 @@
  * Raft, only enough behaviour to exercise the UI.
  */
 import type { RecoveryView, Caret, Item, ItemId, ListScreen, NewItem, ActivityEntry, Screen, View, Action } from '../../../client/view.ts'
-import { fleetOfOne } from './people.ts'
+import { clusterOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
 type Change = (items: readonly Item[]) => readonly Item[]
@@ -64,7 +64,8 @@ export class FakeList {
         return this.#delete(action.id)
       case 'bring-back': {
         const { text } = action
-        if (text !== undefined && this.#items.some(({ id }) => id === action.id)) return this.#editItem(action.id, (item) => ({ ...item, text }))
+        if (text !== undefined && this.#items.some(({ id }) => id === action.id))
+          return this.#editItem(action.id, (item) => ({ ...item, text }))
         return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false }])
       }
       case 'again':
@@ -75,7 +76,7 @@ export class FakeList {
       case 'keep-this':
         return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
       case 'go-on':
-        return this.#view({ goingOn: null, fleet: fleetOfOne() })
+        return this.#view({ goingOn: null, fleet: clusterOfOne() })
       case 'seen-back':
         return this.#updateRecovery({ back: null })
       case 'use-that':

@@ -5,12 +5,12 @@
 import { mount } from 'svelte'
 import type { FakeList } from './fake-list.ts'
 import Gallery from './Gallery.svelte'
-import { GOING_ON } from './recovery.ts'
+import { RECOVERY_SCREENS } from './recovery.ts'
 import { keyOf } from '../../../client/storage/web-storage.ts'
 import { language } from '../../../client/i18n/language.svelte.ts'
 import { LINK, many, SCREENS as OTHERS } from './screens.ts'
 
-const SCREENS: typeof OTHERS = { ...OTHERS, ...GOING_ON }
+const SCREENS: typeof OTHERS = { ...OTHERS, ...RECOVERY_SCREENS }
 
 declare global {
   interface Window {
@@ -34,4 +34,4 @@ const props = {
   agreeAfter: agree === null ? 400 : agree === 'never' ? Infinity : Number(agree),
   onfake: (fake: FakeList) => (window.fake = fake),
 }
-void Promise.resolve(language.begin()).then(() => mount(Gallery, { target: document.querySelector('#page')!, props }))
+void Promise.resolve(language.init()).then(() => mount(Gallery, { target: document.querySelector('#page')!, props }))

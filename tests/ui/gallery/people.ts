@@ -32,7 +32,7 @@ export function tab(id: string, of: Person, more: Partial<Tab> = {}): Tab {
 }
 
 /** Five tabs: the first is this one, and Ben's leads. The last `lost` of them are not connected. */
-export function fleetOfFive(lost = 0): ClusterView {
+export function clusterOfFive(lost = 0): ClusterView {
   const tabs = OWNERS.map((of, i) => {
     const away = i >= OWNERS.length - lost
     return tab(`${'abcde'[i]}3f9q`, of, {
@@ -46,6 +46,6 @@ export function fleetOfFive(lost = 0): ClusterView {
   return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, mood: lost < 3 ? 'agree' : 'too-few' }
 }
 
-export function fleetOfOne(): ClusterView {
+export function clusterOfOne(): ClusterView {
   return { tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })], inTouch: 1, leader: 'a3f9q', sending: 0, mood: 'alone' }
 }

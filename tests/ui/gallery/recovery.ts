@@ -78,7 +78,7 @@ function later(): ListScreen {
   return list({ list: { at: 'here', name: 'Island weekend', items: all }, news })
 }
 
-export const GOING_ON = {
+export const RECOVERY_SCREENS = {
   back: later,
   alone: () => alone(1),
   who: () => alone(1, false, true),

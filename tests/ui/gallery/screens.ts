@@ -14,7 +14,7 @@ import type {
   Typist,
   View,
 } from '../../../client/view.ts'
-import { ANA, BEN, CHI, DOV, ROSE, fleetOfFive, fleetOfOne, tab } from './people.ts'
+import { ANA, BEN, CHI, DOV, ROSE, clusterOfFive, clusterOfOne, tab } from './people.ts'
 
 export const LINK = `${location.origin}/#Vq3kW8sN2pLr5TzYc7Zt1e`
 const DAY = 86_400_000
@@ -62,7 +62,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
     view: {
       list: { at: 'here', name: 'Island weekend', items: items() },
       me: ANA,
-      fleet: fleetOfFive(),
+      fleet: clusterOfFive(),
       notices: [],
       elsewhere: { others: [BEN, CHI, DOV], onlyHere: false },
       missed: [],
@@ -106,8 +106,8 @@ const HISTORIES = {
 
 const readOnly = { can: { edit: false, take: false, undo: null, redo: null } } as const
 const here = (all: readonly Item[], name = 'Island weekend') => ({ at: 'here', name, items: all }) as const
-const waits: Notice = { is: 'too-few', missing: 1, kept: 3, whom: fleetOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
-const nobody = { ...fleetOfOne(), tabs: [...fleetOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
+const waits: Notice = { is: 'too-few', missing: 1, kept: 3, whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
+const nobody = { ...clusterOfOne(), tabs: [...clusterOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
 
 function summary(name: string, count: number, more: Partial<ListSummary>): ListSummary {
   return {
@@ -189,25 +189,25 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'no-majority': () =>
     list({
       list: here(items({ 2: pending(2), 7: pending(1), 9: pending(2) })),
-      fleet: { ...fleetOfFive(3), sending: 3 },
+      fleet: { ...clusterOfFive(3), sending: 3 },
       notices: [waits],
     }),
-  choosing: () => list({ fleet: { ...fleetOfFive(1), leader: null, mood: 'choosing' } }),
-  sending: () => list({ fleet: { ...fleetOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
+  choosing: () => list({ fleet: { ...clusterOfFive(1), leader: null, mood: 'choosing' } }),
+  sending: () => list({ fleet: { ...clusterOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
   fourteen: () =>
     list({
       fleet: {
-        ...fleetOfFive(),
-        tabs: [...fleetOfFive().tabs, ...Array.from({ length: 9 }, (_, i) => tab(`x${i}`, i % 2 === 0 ? CHI : DOV, { voter: false }))],
+        ...clusterOfFive(),
+        tabs: [...clusterOfFive().tabs, ...Array.from({ length: 9 }, (_, i) => tab(`x${i}`, i % 2 === 0 ? CHI : DOV, { voter: false }))],
         inTouch: 14,
       },
     }),
   class: () => {
-    const tabs = [...fleetOfFive().tabs, tab('s1', ROSE, { device: 'server' }), ...PUPILS.map((of) => tab(of.id, of, { voter: false }))]
-    return list({ fleet: { ...fleetOfFive(), tabs, inTouch: tabs.length } })
+    const tabs = [...clusterOfFive().tabs, tab('s1', ROSE, { device: 'server' }), ...PUPILS.map((of) => tab(of.id, of, { voter: false }))]
+    return list({ fleet: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, fleet: { ...fleetOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
+  looking: () => list({ list: { at: 'looking' }, fleet: { ...clusterOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
   waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
   copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
   apart: () => list({ list: { at: 'waiting', why: 'networks' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
@@ -221,8 +221,8 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
       ...readOnly,
     }),
   /** Ben uses the list, too, but never at the same time. */
-  'out-of-step': () => list({ fleet: fleetOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
-  empty: () => list({ list: here([], 'Game night'), fleet: fleetOfOne() }),
+  'out-of-step': () => list({ fleet: clusterOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
+  empty: () => list({ list: here([], 'Game night'), fleet: clusterOfOne() }),
   'empty-together': () => list({ list: here([], 'Game night') }),
   stopped: () =>
     list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', lend: true }], ...readOnly }),
@@ -244,17 +244,17 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   renamed: () => list({ toasts: [{ id: 1, is: 'renamed', by: BEN, mine: 'Island days' }] }),
   cluster: () => list({ list: here(items({ 7: pending(1) })) }, true),
   'cluster-long-names': () => {
-    const { tabs, ...fleet } = fleetOfFive(1)
+    const { tabs, ...fleet } = clusterOfFive(1)
     const names = ['Vermilion', 'Vermilion', 'Donaudampfschifffahrt', 'Vermilion', 'Viridian']
     const called = tabs.map((tab, i) => ({ ...tab, device: 'Windows', term: 1_234, person: { ...tab.person, name: names[i]! } }))
     return list({ fleet: { ...fleet, tabs: called } }, true)
   },
   'cluster-round': () => {
-    const { tabs, ...fleet } = fleetOfFive()
+    const { tabs, ...fleet } = clusterOfFive()
     const ways = ['straight', 'straight', { over: tabs[3]!.id }, 'straight', 'server'] as const
     return list({ fleet: { ...fleet, tabs: tabs.map((tab, i) => ({ ...tab, device: 'laptop', way: ways[i]! })) } }, true)
   },
-  'cluster-lost': () => list({ fleet: fleetOfFive(3), notices: [waits] }, true),
+  'cluster-lost': () => list({ fleet: clusterOfFive(3), notices: [waits] }, true),
   typing: () => list({ typing: TYPING }),
   taken: () => list({ list: here(items({ 7: pending(1) }).map((item, at) => ({ ...item, ...(HOLDERS[at] && { holder: HOLDERS[at] }) }))) }),
   long: () =>

@@ -1,10 +1,10 @@
 /** Tests the timeline that a cluster panel merges from the reports of a list's tabs, each with its own clock. */
 import { expect, test } from 'vitest'
-import { RealTabs } from '../../../client/visualizer/live/collector.ts'
-import { Story } from '../../../client/visualizer/story.ts'
+import { TraceCollector } from '../../../client/visualizer/live/collector.ts'
+import { RecordingTranscript } from '../../../client/visualizer/story.ts'
 import type { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
-import { portraitOf } from '../../../shared/trace/node-view.ts'
-import { tellAll } from '../../support/told.ts'
+import { nodeViewOf } from '../../../shared/trace/node-view.ts'
+import { narrateAll } from '../../support/told.ts'
 import type { Event, Participant } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { decodeSeen, encodeSeen } from '../../../shared/wire/trace-frames.ts'
@@ -12,12 +12,12 @@ import { SimTabs } from './fixture.ts'
 
 const participantOf = (node: string): Participant => ({ node, person: node, name: node })
 
-function openPanel(page: SimPage): RealTabs {
-  return new RealTabs(page.client!.host, page.clock, participantOf, () => {})
+function openPanel(page: SimPage): TraceCollector {
+  return new TraceCollector(page.client!.host, page.clock, participantOf, () => {})
 }
 
-function narrated({ film }: RealTabs): readonly string[] {
-  return tellAll(film.film.recording)
+function narrated({ film }: TraceCollector): readonly string[] {
+  return narrateAll(film.film.recording)
     .filter(({ kind }) => kind !== 'heartbeat')
     .map(({ text }) => text)
 }
@@ -61,7 +61,7 @@ test.each([
   expect(places[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
   // The timeline starts with all nodes that were present, however much their clocks differ.
   const { film } = collector.film
-  const first = film.pictureAt(film.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
+  const first = film.frameAt(film.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
   expect(first).toEqual(Array(5).fill(`${old.id} leads ${currentTerm - 1}`))
   // No node is narrated as back if it was never away.
   expect(sentences.filter((text) => text.includes('is back'))).toEqual([])
@@ -115,10 +115,10 @@ test("an open panel's last frame matches the real nodes, and shows a crashed lea
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(6_000)
   const { film } = collector.film
-  const frame = film.pictureAt(film.ends)
+  const frame = film.frameAt(film.ends)
   expect(frame.nodes.find(({ id }) => id === old.node.id)).toMatchObject({ state: 'gone', role: 'leader' })
   for (const node of tabs.pages.flatMap(({ nodes }) => nodes)) {
-    const { deadline: _, log, ...view } = portraitOf(node, () => '')
+    const { deadline: _, log, ...view } = nodeViewOf(node, () => '')
     const drawn = frame.nodes.find(({ id }) => id === node.id)
     expect(drawn).toMatchObject({ ...view, state: 'up' })
     expect(drawn!.log.cells.map(({ term }) => term)).toEqual(log.cells.map(({ term }) => term))
@@ -132,18 +132,18 @@ test("an open panel's last frame matches the real nodes, and shows a crashed lea
 function readAlong(
   page: SimPage,
   changed?: (film: RecordingTimeline, texts: readonly string[]) => void,
-): { readonly real: RealTabs; readonly sentences: () => readonly string[] } {
+): { readonly real: TraceCollector; readonly sentences: () => readonly string[] } {
   let film: RecordingTimeline | null = null
-  let story: Story | null = null
-  const collector = new RealTabs(page.client!.host, page.clock, participantOf, (now) => {
-    if (now.film !== film) [film, story] = [now.film, new Story(now.film, null)]
+  let story: RecordingTranscript | null = null
+  const collector = new TraceCollector(page.client!.host, page.clock, participantOf, (now) => {
+    if (now.film !== film) [film, story] = [now.film, new RecordingTranscript(now.film, null)]
     story!.read()
     changed?.(now.film, textsOf(story!))
   })
   return { real: collector, sentences: () => textsOf(story!) }
 }
 
-const textsOf = (story: Story): readonly string[] => story.until(Infinity).told.map(({ text }) => text)
+const textsOf = (story: RecordingTranscript): readonly string[] => story.until(Infinity).told.map(({ text }) => text)
 
 test.each([4, 5, 6])('a transcript built live during an election equals one built afterwards (seed %i)', async (seed) => {
   const tabs = await SimTabs.open(seed, 5)
@@ -154,7 +154,7 @@ test.each([4, 5, 6])('a transcript built live during an election equals one buil
   old.page.crash()
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(6_000)
-  const afterwards = new Story(collector.film.film, null)
+  const afterwards = new RecordingTranscript(collector.film.film, null)
   afterwards.read()
   expect(sentences()).toEqual(textsOf(afterwards))
   const { id, currentTerm } = tabs.leader!.node
@@ -184,7 +184,7 @@ test('a node that another tab of its browser adopts is narrated as gone, then as
   // Once the other node leads alone, it removes the node of the closed tab.
   const { film } = collector.film
   const hosted = tabs.pages.flatMap(({ nodes }) => nodes.map(({ id }) => id))
-  const drawn = film.pictureAt(film.ends).nodes.filter(({ state }) => state === 'up')
+  const drawn = film.frameAt(film.ends).nodes.filter(({ state }) => state === 'up')
   expect(drawn.map(({ id }) => id)).toEqual(hosted)
   collector.close()
 })
@@ -197,7 +197,7 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   old.page.crash()
   await tabs.pass(2_000)
   const last = collector.film.film
-  expect(last.pictureAt(last.ends).nodes.find(({ id }) => id === old.node.id)?.state).toBe('gone')
+  expect(last.frameAt(last.ends).nodes.find(({ id }) => id === old.node.id)?.state).toBe('gone')
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(4_000)
   const { id } = old.node
@@ -213,30 +213,33 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   expect(sentences().join('\n')).toContain(`${leader} has 2 of 2 votes.`)
   expect(sentences().join('\n')).toMatch(new RegExp(`votes? for ${leader}, but .* learners? do(?:es)? not count`))
   const { film } = collector.film
-  const most = film.events.map(({ at }) => film.pictureAt(at).nodes.map(({ votes }) => votes.length))
+  const most = film.events.map(({ at }) => film.frameAt(at).nodes.map(({ votes }) => votes.length))
   expect(Math.max(...most.flat())).toBeLessThanOrEqual(2)
   collector.close()
 })
 
-test.each([1, 2, 3])('a panel shows all tabs from its first frame on, including those that have not reported yet (seed %i)', async (seed) => {
-  const tabs = await SimTabs.open(seed, 3, 'one and another')
-  const { id, currentTerm } = tabs.leader!.node
-  const nodes = tabs.pages.flatMap((page) => page.nodes.map(({ id: node }) => `${node} up, ${id} leads term ${currentTerm}`)).toSorted()
-  for (const page of tabs.pages) {
-    const [frames, texts] = [new Set<string>(), new Set<string>()]
-    const { real: collector } = readAlong(page, (film, sentences) => {
-      const drawn = film
-        .pictureAt(film.ends)
-        .nodes.map(({ id: node, state, leader, term }) => `${node} ${state}, ${leader} leads term ${term}`)
-      frames.add(drawn.toSorted().join('; '))
-      for (const text of sentences) texts.add(text)
-    })
-    await tabs.pass(5_000)
-    collector.close()
-    expect([...frames]).toEqual([nodes.join('; ')])
-    expect([...texts].filter((text) => /gone|back/.test(text))).toEqual([])
-  }
-})
+test.each([1, 2, 3])(
+  'a panel shows all tabs from its first frame on, including those that have not reported yet (seed %i)',
+  async (seed) => {
+    const tabs = await SimTabs.open(seed, 3, 'one and another')
+    const { id, currentTerm } = tabs.leader!.node
+    const nodes = tabs.pages.flatMap((page) => page.nodes.map(({ id: node }) => `${node} up, ${id} leads term ${currentTerm}`)).toSorted()
+    for (const page of tabs.pages) {
+      const [frames, texts] = [new Set<string>(), new Set<string>()]
+      const { real: collector } = readAlong(page, (film, sentences) => {
+        const drawn = film
+          .frameAt(film.ends)
+          .nodes.map(({ id: node, state, leader, term }) => `${node} ${state}, ${leader} leads term ${term}`)
+        frames.add(drawn.toSorted().join('; '))
+        for (const text of sentences) texts.add(text)
+      })
+      await tabs.pass(5_000)
+      collector.close()
+      expect([...frames]).toEqual([nodes.join('; ')])
+      expect([...texts].filter((text) => /gone|back/.test(text))).toEqual([])
+    }
+  },
+)
 
 test('elections that a tab reports again, as after a reconnect, are narrated only once', async () => {
   const tabs = await SimTabs.open(9, 3)
@@ -248,7 +251,7 @@ test('elections that a tab reports again, as after a reconnect, are narrated onl
   for (const { client } of tabs.pages.filter((page) => page !== viewer)) {
     const close = client!.host.watching.open((from, seen) => {
       const read = decodeSeen(encodeSeen(seen))
-      if (read.ok && seen.of === 'past') collector.film.hear(from, read.value, viewer.clock.now())
+      if (read.ok && seen.of === 'past') collector.film.handleReport(from, read.value, viewer.clock.now())
     })
     close()
   }
@@ -273,7 +276,7 @@ test('tabs stop sending trace reports after the panel is closed', async () => {
 
 test('K8: opening a panel wakes an idle cluster, which goes idle again with the panel open, and later edits still appear', async () => {
   const tabs = await SimTabs.open(1, 3, 'one and another', 10_000)
-  const areIdle = (): boolean => tabs.pages.every((page) => page.client!.host.resting.isResting)
+  const areIdle = (): boolean => tabs.pages.every((page) => page.client!.host.resting.isIdle)
   const [page, other] = tabs.pages
   await tabs.pass(20_000)
   expect(areIdle()).toBe(true)
@@ -286,7 +289,7 @@ test('K8: opening a panel wakes an idle cluster, which goes idle again with the 
   await tabs.pass(2_000)
   const { commitIndex } = tabs.leader!.node
   const { film } = collector.film
-  expect(film.pictureAt(film.ends).nodes.map((node) => `${node.state}, ${node.commitIndex} committed`)).toEqual(
+  expect(film.frameAt(film.ends).nodes.map((node) => `${node.state}, ${node.commitIndex} committed`)).toEqual(
     tabs.pages.map(() => `up, ${commitIndex} committed`),
   )
   collector.close()

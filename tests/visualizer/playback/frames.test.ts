@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../shared/host/trace-recorder.ts'
 import type { Transition } from '../../../shared/host/transition.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { RecordingTimeline, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
-import { portraitOf } from '../../../shared/trace/node-view.ts'
+import { RecordingTimeline, blankFrame, frameAt } from '../../../client/visualizer/playback/timeline.ts'
+import { nodeViewOf } from '../../../shared/trace/node-view.ts'
 import type { NodeView } from '../../../shared/trace/types.ts'
 import { runSeed } from '../../sim/harness/run.ts'
 import { drawnIn } from './events.ts'
@@ -13,13 +13,13 @@ const describeBytes = (bytes: Uint8Array): string => `${bytes.length} bytes`
 
 /** Records a run with many faults: crashes, lost profiles and tiny snapshots. Times are step numbers, not clock readings. */
 async function film(seed: number): Promise<{ readonly film: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
-  const film = new RecordingTimeline({ crew: [], from: blankPicture(0), events: [] })
+  const film = new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] })
   const recorder = new Recorder(describeBytes)
   const truth: (readonly [NodeId, NodeView])[] = []
   const onTransition = (transition: Transition): void => {
-    if (transition.type !== 'started' && transition.type !== 'stepped') return film.add(recorder.hear(transition, truth.length))
-    truth.push([transition.node, portraitOf(transition.after, describeBytes)])
-    film.add(recorder.hear(transition, truth.length))
+    if (transition.type !== 'started' && transition.type !== 'stepped') return film.add(recorder.handleTransition(transition, truth.length))
+    truth.push([transition.node, nodeViewOf(transition.after, describeBytes)])
+    film.add(recorder.handleTransition(transition, truth.length))
   }
   await runSeed({ seed, transition: onTransition, profile: { chaos: 1_500, quiet: 1_500, copies: 0 } })
   return { film, truth }
@@ -34,7 +34,7 @@ describe('frames of runs with random faults', () => {
     // Seek backwards, because that must give the same frames.
     for (let k = truth.length - 1; k >= first; k -= 13) {
       const [id, view] = truth[k]!
-      expect(drawnIn(pictureAt(recording, k + 1), id), `moment ${k + 1}`).toEqual(view)
+      expect(drawnIn(frameAt(recording, k + 1), id), `moment ${k + 1}`).toEqual(view)
     }
   })
 })

@@ -2,20 +2,20 @@
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
-import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
 import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import type { Sentence } from '../../../client/visualizer/playback/narrator.ts'
-import { tellAll } from '../../support/told.ts'
+import { narrateAll } from '../../support/told.ts'
 import type { UserAction, Recording } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
-import { CREW, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
-import { drawn, pictureOf } from '../fixture.ts'
+import { PARTICIPANTS, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
+import { drawn, frameOf } from '../fixture.ts'
 
 async function narrate(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds: [], ...practice }, until)
-  const sentences = tellAll(recording)
+  const sentences = narrateAll(recording)
   const times = sentences.map(({ at }) => at)
   // Playback steps from sentence to sentence, so no two may have the same time.
   expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b))
@@ -34,16 +34,16 @@ async function recorded(
     SCENARIOS.find((one) => one.id === id)!,
     'paper',
   ))!
-  const leader = leaderIn(pictureAt(await recordPractice(practice, at), at))!.id
-  const others = CREW.map(({ node }) => node).filter((node) => node !== leader)
+  const leader = leaderIn(frameAt(await recordPractice(practice, at), at))!.id
+  const others = PARTICIPANTS.map(({ node }) => node).filter((node) => node !== leader)
   const deeds = actionsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
   const recording = await recordPractice({ ...practice, deeds }, at + until)
-  const crew = [leader, ...others].map((node, nth) => ({ ...CREW[nth]!, node }))
+  const crew = [leader, ...others].map((node, nth) => ({ ...PARTICIPANTS[nth]!, node }))
   return { recording: { ...recording, crew }, at }
 }
 
 async function narrateScenario(...scenario: Parameters<typeof recorded>): Promise<readonly Sentence[]> {
-  return tellAll((await recorded(...scenario)).recording)
+  return narrateAll((await recorded(...scenario)).recording)
 }
 
 const withoutHeartbeats = (sentences: readonly Sentence[]): readonly string[] =>
@@ -162,7 +162,7 @@ test('narrates a pre-vote, a farewell, a restart and a pause under the rules of 
 test('a heartbeat sentence names the members that the heartbeats do not reach', async () => {
   const deeds = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, 450)
-  const beats = tellAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
+  const beats = narrateAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
   expect([...new Set(beats)]).toEqual([
     'Ana sends heartbeats, so that the others start their timers again.',
     'Ana sends heartbeats. They do not reach Chi, Dov and Eve.',
@@ -191,7 +191,7 @@ test('R5: an entry of an earlier term is narrated as committed through an entry 
     at(0, { do: 'add', node: other!, text: 'Rope' }),
     at(30, { do: 'crash', node: leader }),
   ])
-  const commits = withoutHeartbeats(tellAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
+  const commits = withoutHeartbeats(narrateAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
   expect(commits[0]).toMatch(
     /^\w+ knows that a majority has stored an entry of its own term\. So this one is committed, and all before it: “Rope”\.$/,
   )
@@ -210,7 +210,7 @@ test('edits that are forwarded at the same time share one sentence', () => {
     (nth) => ({ type: 'Propose', from: 'ben', to: 'ana', term: 1, key: `s.${nth}`, entries: nth, yes: null }) as const,
   )
   const events = said.map((message) => ({ is: 'turn', at: 5, node: 'ben', heard: [], said: [message], now: {} }) as const)
-  const from = pictureOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
-  const texts = tellAll({ version: 1, crew: CREW, from, events }).map(({ text }) => text)
+  const from = frameOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
+  const texts = narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)
   expect(texts).toEqual(['Ben sends “Rope” and 2 more to the leader, Ana.'])
 })

@@ -1,9 +1,9 @@
 /** Checks that an untrusted recording file is either read completely or refused with a reason. */
 import { beforeAll, describe, expect, test } from 'vitest'
 import { LIMITS } from '../../../shared/limits.ts'
-import { readRecording, withoutWords, writeRecording } from '../../../client/visualizer/playback/recording-file.ts'
-import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
-import { tellAll } from '../../support/told.ts'
+import { readRecording, anonymizeRecording, writeRecording } from '../../../client/visualizer/playback/recording-file.ts'
+import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
+import { narrateAll } from '../../support/told.ts'
 import type { Recording } from '../../../shared/trace/types.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import { recordPractice } from '../../../client/visualizer/practice/simulation.ts'
@@ -40,7 +40,11 @@ describe('invalid recording files', () => {
     ['JSON that is not an object', () => 7, 'This file is no recording.'],
     ['a recording of a newer version', (good) => ({ ...good, version: 2, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
     ['an unknown field', (good) => ({ ...good, more: 1 }), 'This file is no recording: more is wrong.'],
-    ['a time that is not a number', (good) => ({ ...good, from: { ...good.from, at: null } }), 'This file is no recording: from.at is wrong.'],
+    [
+      'a time that is not a number',
+      (good) => ({ ...good, from: { ...good.from, at: null } }),
+      'This file is no recording: from.at is wrong.',
+    ],
     ['an unknown role', (good) => withFirst(good, { role: 'king' }), 'This file is no recording: events.0.now.role is wrong.'],
     ['events out of order', (good) => ({ ...good, events: good.events.toReversed() }), 'This file is no recording: events is wrong.'],
     ['an oversized file', () => ' '.repeat(LIMITS.recordingText + 1), 'This file is too large for a recording.'],
@@ -65,19 +69,21 @@ test('a randomly damaged recording is either refused, or can be drawn and narrat
     const read = readRecording(damaged)
     if (!read.ok) continue
     opened++
-    tellAll(read.recording)
-    for (const moment of [-1, 200, 400, Infinity]) pictureAt(read.recording, moment)
+    narrateAll(read.recording)
+    for (const moment of [-1, 200, 400, Infinity]) frameAt(read.recording, moment)
   }
   expect(opened).toBeGreaterThan(20)
 })
 
 test('an anonymized recording contains no item texts or names, and can still be narrated', () => {
-  const anonymized = withoutWords(recording)
+  const anonymized = anonymizeRecording(recording)
   const text = writeRecording(anonymized)
   expect(writeRecording(recording)).toMatch(/Rope|Ana/)
   expect(text).not.toMatch(/Rope|Ana/)
   expect(readRecording(text)).toEqual({ ok: true, recording: anonymized })
-  expect(tellAll(anonymized).map((sentence) => sentence.text)).toContain('Node 2 is given an edit. Node 2 sends an edit to the leader, Node 1.')
+  expect(narrateAll(anonymized).map((sentence) => sentence.text)).toContain(
+    'Node 2 is given an edit. Node 2 sends an edit to the leader, Node 1.',
+  )
 })
 
 test('recording a simulation run does not change its result, and gives a valid recording file', async () => {
@@ -86,5 +92,5 @@ test('recording a simulation run does not change its result, and gives a valid r
   expect(verdict).toEqual(await runSeed(options))
   expect(readRecording(writeRecording(recorded))).toEqual({ ok: true, recording: recorded })
   expect(recorded.crew.length).toBeGreaterThan(1)
-  expect(tellAll(recorded).filter(({ kind }) => kind === 'elected').length).toBeGreaterThan(0)
+  expect(narrateAll(recorded).filter(({ kind }) => kind === 'elected').length).toBeGreaterThan(0)
 })

@@ -1,6 +1,6 @@
 /** Tests `RecordingTimeline`: messages in flight, late events, and the folding of old events. */
 import { describe, expect, test } from 'vitest'
-import { RecordingTimeline, blankPicture, pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { RecordingTimeline, blankFrame, frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import type { Event, MessageSummary } from '../../../shared/trace/types.ts'
 import { recordPractice } from '../../../client/visualizer/practice/simulation.ts'
 
@@ -8,9 +8,9 @@ const beat = (key: string): MessageSummary => ({ type: 'AppendEntries', from: 'a
 const step = (at: number, node: string, notes: Partial<Pick<Extract<Event, { is: 'turn' }>, 'heard' | 'said' | 'now'>>): Event => {
   return { at, is: 'turn', node, heard: [], said: [], now: {}, ...notes }
 }
-const timelineOf = (...events: readonly Event[]): RecordingTimeline => new RecordingTimeline({ crew: [], from: blankPicture(0), events })
+const timelineOf = (...events: readonly Event[]): RecordingTimeline => new RecordingTimeline({ crew: [], from: blankFrame(0), events })
 const flights = (timeline: RecordingTimeline, at: number): readonly string[] =>
-  timeline.pictureAt(at).flights.map(({ key, left, arrives }) => `${key}: ${left} to ${arrives}`)
+  timeline.frameAt(at).flights.map(({ key, left, arrives }) => `${key}: ${left} to ${arrives}`)
 
 describe('messages in flight', () => {
   const sent = step(10, 'ana', { said: [beat('a'), beat('b')] })
@@ -41,11 +41,11 @@ describe('messages in flight', () => {
 
 test('an event that is added late changes every frame after its time', () => {
   const timeline = timelineOf(...Array.from({ length: 2_000 }, (_, k) => step(k, 'ana', { now: { commitIndex: k } })))
-  expect(timeline.pictureAt(1_999).nodes).toHaveLength(1)
+  expect(timeline.frameAt(1_999).nodes).toHaveLength(1)
   timeline.add([step(700.5, 'ben', {})])
-  expect(timeline.pictureAt(700).nodes).toHaveLength(1)
-  expect(timeline.pictureAt(701).nodes).toHaveLength(2)
-  expect(timeline.pictureAt(1_999).nodes).toHaveLength(2)
+  expect(timeline.frameAt(700).nodes).toHaveLength(1)
+  expect(timeline.frameAt(701).nodes).toHaveLength(2)
+  expect(timeline.frameAt(1_999).nodes).toHaveLength(2)
 })
 
 test('a folded timeline gives the same frames from the fold on, and can still grow', async () => {
@@ -57,8 +57,8 @@ test('a folded timeline gives the same frames from the fold on, and can still gr
   timeline.add(recording.events.slice(middle))
   const saved = JSON.parse(JSON.stringify(timeline.recording))
   for (let at = 390; at < 900; at += 9) {
-    expect(timeline.pictureAt(at)).toEqual(pictureAt(recording, at))
-    expect(pictureAt(saved, at)).toEqual(pictureAt(recording, at))
+    expect(timeline.frameAt(at)).toEqual(frameAt(recording, at))
+    expect(frameAt(saved, at)).toEqual(frameAt(recording, at))
   }
 })
 
@@ -66,8 +66,8 @@ test('a timeline folds its oldest events once it has more than 30,000', () => {
   const timeline = timelineOf(...Array.from({ length: 31_000 }, (_, k) => step(k, 'ana', { now: { commitIndex: k } })))
   expect(timeline.events.length).toBeLessThanOrEqual(30_000)
   expect(timeline.begins).toBeGreaterThan(0)
-  expect(timeline.pictureAt(timeline.begins).nodes[0]!.commitIndex).toBe(timeline.begins)
-  expect(timeline.pictureAt(30_500).nodes[0]!.commitIndex).toBe(30_500)
+  expect(timeline.frameAt(timeline.begins).nodes[0]!.commitIndex).toBe(timeline.begins)
+  expect(timeline.frameAt(30_500).nodes[0]!.commitIndex).toBe(30_500)
 })
 
 test('a reader of a growing timeline gets every event once, even as older ones are folded', () => {

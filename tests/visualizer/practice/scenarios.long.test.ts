@@ -1,15 +1,15 @@
 /** Every scenario reaches its end if the user presses its buttons. */
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
-import type { Stage } from '../../../client/visualizer/practice/scenario-progress.ts'
+import type { ReachedStep } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
-import type { Beginning } from '../../../client/visualizer/practice/find-seed.ts'
-import { recordPractice, withDeeds } from '../../../client/visualizer/practice/simulation.ts'
+import type { ScenarioStart } from '../../../client/visualizer/practice/find-seed.ts'
+import { recordPractice, withActions } from '../../../client/visualizer/practice/simulation.ts'
 
 /** How many seeds are played per scenario. Split votes are rare, so finding them is slow. */
 const RUNS: Readonly<Record<Scenario['id'], number>> = {
@@ -24,17 +24,17 @@ const CHECK_MS = 500
 const TIMEOUT_MS = 5_000
 
 /** Plays a scenario, pressing each step's first button as soon as it appears. */
-async function play(scenario: Scenario, { practice, at }: Beginning): Promise<readonly Stage[]> {
+async function play(scenario: Scenario, { practice, at }: ScenarioStart): Promise<readonly ReachedStep[]> {
   let done = practice
   let pressed = 0
-  let stages: readonly Stage[] = []
+  let stages: readonly ReachedStep[] = []
   for (let until = at; until < at + TIMEOUT_MS; until += CHECK_MS) {
     stages = stagesOf(scenario, await recordPractice(done, until), at)
     const { since, offers, isLast } = stages.at(-1)!
     if (isLast) return stages
     if (stages.length === pressed) continue
     pressed = stages.length
-    done = withDeeds(done, since, offers[0]?.deeds ?? [])
+    done = withActions(done, since, offers[0]?.deeds ?? [])
     until = since
   }
   return stages
@@ -58,7 +58,7 @@ test.each(cases)('the scenario %s reaches its last step under the %s rules when 
 
 interface Begun {
   readonly scenario: Scenario
-  readonly beginning: Beginning
+  readonly beginning: ScenarioStart
   /** All nodes, with the leader first if there is one. */
   readonly nodes: readonly NodeId[]
 }
@@ -66,7 +66,7 @@ interface Begun {
 async function begin(id: Scenario['id']): Promise<Begun> {
   const scenario = SCENARIOS.find((one) => one.id === id)!
   const beginning = (await findSeed(scenario, 'paper'))!
-  const { nodes } = pictureAt(await recordPractice(beginning.practice, beginning.at), beginning.at)
+  const { nodes } = frameAt(await recordPractice(beginning.practice, beginning.at), beginning.at)
   const inOrder = nodes.toSorted((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
   return { scenario, beginning, nodes: inOrder.map((node) => node.id) }
 }
@@ -77,7 +77,7 @@ async function textAfter(
   ...done: readonly (readonly [after: number, deed: UserAction])[]
 ): Promise<string> {
   const { practice, at } = beginning
-  const changed = done.reduce((sum, [after, action]) => withDeeds(sum, at + after, [action]), practice)
+  const changed = done.reduce((sum, [after, action]) => withActions(sum, at + after, [action]), practice)
   const { nth, text } = stagesOf(scenario, await recordPractice(changed, at + 1_000), at).at(-1)!
   return `${nth + 1}: ${text}`
 }
@@ -98,7 +98,7 @@ test('the leader-gone scenario advances whether the leader is paused, leaves or 
 test('the leader-gone scenario mentions the farewell when the leader leaves gracefully', async () => {
   const { scenario, beginning, nodes } = await begin('leader-gone')
   const { practice, at } = beginning
-  const left = await recordPractice(withDeeds(practice, at, [{ do: 'leave', node: nodes[0]! }]), at + 100)
+  const left = await recordPractice(withActions(practice, at, [{ do: 'leave', node: nodes[0]! }]), at + 100)
   expect(stagesOf(scenario, left, at)[1]?.text).toMatch(
     /^\w+ said farewell and named who is to lead next\. That node need not wait for its timer\.$/,
   )

@@ -2,20 +2,26 @@
 import { describe, expect, test } from 'vitest'
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { leaderIn } from '../../../client/visualizer/playback/queries.ts'
-import { KEPT_LIST } from '../../../client/visualizer/practice/scenarios.ts'
-import { pictureAt } from '../../../client/visualizer/playback/timeline.ts'
+import { KEEPER_SCENARIO } from '../../../client/visualizer/practice/scenarios.ts'
+import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import type { UserAction, Flight } from '../../../shared/trace/types.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
-import { CREW, PracticeSimulation, recordPractice, withDeeds, type Practice } from '../../../client/visualizer/practice/simulation.ts'
+import {
+  PARTICIPANTS,
+  PracticeSimulation,
+  recordPractice,
+  withActions,
+  type Practice,
+} from '../../../client/visualizer/practice/simulation.ts'
 import { drawnIn } from '../playback/events.ts'
 
 /** A random user action on a random node. */
 function drawAction(prng: Prng): UserAction {
-  const node = prng.pick(CREW).node
-  const some = CREW.flatMap((one) => (prng.chance(0.5) ? [one.node] : []))
+  const node = prng.pick(PARTICIPANTS).node
+  const some = PARTICIPANTS.flatMap((one) => (prng.chance(0.5) ? [one.node] : []))
   return prng.pick<UserAction>([
-    { do: 'cut', some, others: CREW.flatMap((one) => (some.includes(one.node) ? [] : [one.node])) },
+    { do: 'cut', some, others: PARTICIPANTS.flatMap((one) => (some.includes(one.node) ? [] : [one.node])) },
     { do: 'mend' },
     { do: 'pause', node },
     { do: 'resume', node },
@@ -41,7 +47,7 @@ describe('PracticeSimulation', () => {
   test('E2: a practice starts with full election timeouts of 150 to 300 ms, as its first scenario says', async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { film } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
-      const left = film.pictureAt(0).nodes.map(({ deadline }) => deadline!)
+      const left = film.frameAt(0).nodes.map(({ deadline }) => deadline!)
       expect(left).toHaveLength(5)
       expect(Math.min(...left), `seed ${seed}`).toBeGreaterThan(148)
       expect(Math.max(...left), `seed ${seed}`).toBeLessThan(300)
@@ -55,8 +61,8 @@ describe('PracticeSimulation', () => {
       for (const at of [300, 700, 1_200]) {
         await simulation.runTo(at)
         expect(simulation.violation, `seed ${seed}`).toBeNull()
-        const { portraits, film } = simulation
-        const shown = film.pictureAt(film.ends)
+        const { nodeViews: portraits, film } = simulation
+        const shown = film.frameAt(film.ends)
         for (const [node, view] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${film.ends}: ${node}`).toEqual(view)
         for (const { id, state } of shown.nodes) if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
         checks += portraits.size
@@ -71,32 +77,32 @@ describe('PracticeSimulation', () => {
     expect(await recordPractice(practice, 1_000)).toEqual(recording)
     const [first] = practice.deeds
     const at = first!.at + 1
-    const changed = withDeeds(practice, at, [{ do: 'crash', node: 'eve' }])
+    const changed = withActions(practice, at, [{ do: 'crash', node: 'eve' }])
     expect(changed.deeds).toEqual([first, { at, deed: { do: 'crash', node: 'eve' } }])
     const other = await recordPractice(changed, 1_000)
-    expect(pictureAt(other, at)).toEqual(pictureAt(recording, at))
-    expect(pictureAt(other, 1_000)).not.toEqual(pictureAt(recording, 1_000))
+    expect(frameAt(other, at)).toEqual(frameAt(recording, at))
+    expect(frameAt(other, 1_000)).not.toEqual(frameAt(recording, 1_000))
   })
 
   test('A17: with a keeper, a hidden phone loses its vote before it sleeps, and two other phones then vote', async () => {
-    const { practice, at } = (await findSeed(KEPT_LIST, 'ours'))!
-    const recording = await recordPractice(withDeeds(practice, at, [{ do: 'pause', node: 'ana' }]), at + 1_500)
-    const votersAt = (when: Millis): readonly NodeId[] | undefined => leaderIn(pictureAt(recording, when))?.voters.toSorted()
+    const { practice, at } = (await findSeed(KEEPER_SCENARIO, 'ours'))!
+    const recording = await recordPractice(withActions(practice, at, [{ do: 'pause', node: 'ana' }]), at + 1_500)
+    const votersAt = (when: Millis): readonly NodeId[] | undefined => leaderIn(frameAt(recording, when))?.voters.toSorted()
     expect(votersAt(at)).toEqual(['ana', 'ben', 'pharos'])
     expect(votersAt(recording.events.find(({ is }) => is === 'deed')!.at)).toEqual(['pharos'])
     expect(votersAt(at + 1_500)).toEqual(['ben', 'chi', 'pharos'])
   })
 
   test('a user action is dropped when the user goes back to its time and performs another', async () => {
-    const crashed = withDeeds({ seed: 1, nodes: 5, rules: 'paper', deeds: [] }, 300, [{ do: 'crash', node: 'ana' }])
+    const crashed = withActions({ seed: 1, nodes: 5, rules: 'paper', deeds: [] }, 300, [{ do: 'crash', node: 'ana' }])
     const stateOfAna = async (practice: Practice): Promise<string | undefined> =>
-      pictureAt(await recordPractice(practice, 400), 400).nodes.find(({ id }) => id === 'ana')?.state
+      frameAt(await recordPractice(practice, 400), 400).nodes.find(({ id }) => id === 'ana')?.state
     expect(await stateOfAna(crashed)).toBe('gone')
     const add: UserAction = { do: 'add', node: 'ben', text: 'Rope' }
-    expect(await stateOfAna(withDeeds(crashed, 300, [add]))).toBe('up')
+    expect(await stateOfAna(withActions(crashed, 300, [add]))).toBe('up')
     // Once the crash is visible, another action at that time no longer undoes it.
     const seen = (await recordPractice(crashed, 400)).events.find(({ is }) => is === 'gone')!.at
-    expect(await stateOfAna(withDeeds(crashed, seen, [add]))).toBe('gone')
+    expect(await stateOfAna(withActions(crashed, seen, [add]))).toBe('gone')
   })
 })
 
@@ -105,7 +111,7 @@ describe('network faults in a practice', () => {
   async function linkSummary(deeds: Practice['deeds'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
     const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, to)
     const flights = new Map<string, Flight>()
-    for (let at = from; at < to; at += 2) for (const flight of pictureAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
+    for (let at = from; at < to; at += 2) for (const flight of frameAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
     const summarize = (some: readonly Flight[]): string => {
       const lost = some.filter(({ arrives }) => arrives === null).length
       const slowest = Math.max(...some.map(({ left, arrives }) => (arrives ?? left) - left))
