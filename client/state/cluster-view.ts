@@ -10,7 +10,7 @@ import type { Missing } from './legacy-preview.ts'
 
 const CODE_LENGTH = 4
 
-type Open = Pick<OpenList, 'client' | 'wayTo' | 'obstacle' | 'faults'>
+type Open = Pick<OpenList, 'client' | 'pathTo' | 'obstacle' | 'faults'>
 
 /**
  * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected although its peer link
@@ -65,7 +65,7 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
       role: leader !== null && nodes.includes(leader) ? 'leader' : roleOf(report),
       voter: isVoter(nodes),
       reach: open.faults?.cut.includes(id) === true ? 'lost' : 'up',
-      way: open.wayTo(id),
+      way: open.pathTo(id),
       term: report?.term ?? null,
       log: report === undefined ? null : { lastIndex: report.logLength, commitIndex: report.commitIndex },
     }

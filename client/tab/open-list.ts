@@ -36,7 +36,7 @@ export interface OpenList {
   /** The ICE problem that causes frames to be relayed or lost. Null if there is none, or if the cause is unknown. */
   obstacle(this: void): IceProblem | null
   /** The path of frames to another tab: direct, or relayed by a peer or the server. */
-  wayTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
+  pathTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
   /** True if a tab of an older build was refused, and notified that it must reload. */
   hasMetOlder(this: void): boolean
   /** True if connected tabs support only newer protocols. */
@@ -87,7 +87,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
       if (!isApart) return null
       return supportsWebRtc() ? obstacles.diagnose(mesh.ice) : { is: 'off' }
     },
-    wayTo: (tab) => {
+    pathTo: (tab) => {
       const path = mesh.pathTo(tab)
       return path === 'near' ? 'straight' : path
     },

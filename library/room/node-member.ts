@@ -4,7 +4,7 @@ import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
 import type { RoomClient } from './open.ts'
 
-export type StartMember = (storage: OpenPorts, inTrouble: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
+export type StartMember = (storage: OpenPorts, onFailure: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
 
 export class NodeMember {
   readonly #start: StartMember

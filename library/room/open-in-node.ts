@@ -33,8 +33,8 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
         typeof server === 'string'
           ? { introduceBy: signalingAt(url, ports.clock), isInServer: false }
           : { introduceBy: (request: JoinRequest) => localSignaling(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
-      const start: StartMember = (storage, inTrouble) =>
-        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure: inTrouble, opening: storage }, begin)
+      const start: StartMember = (storage, onFailure) =>
+        ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure, opening: storage }, begin)
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))
       await note(member.room, about.secret)
       return {

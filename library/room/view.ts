@@ -21,7 +21,7 @@ export interface RoomClientApi {
   readonly proposals: Proposals<RoomAnswer>
   readonly host: Host
   readonly phase: Phase
-  readonly lack: StorageError | null
+  readonly storageError: StorageError | null
 }
 
 export interface RoomView {
@@ -106,12 +106,12 @@ export class RoomViewBuilder {
 
   #waiting(): Waiting | null {
     const { client, clock } = this.#options
-    const { host, replica, phase, lack } = client
+    const { host, replica, phase, storageError } = client
     const { main, routes } = host
     const isOlder =
       replica.stop !== null || host.refusedBy === 'protocol' || routes.peers.some(({ hello }) => hello.levels.max > replica.levels.max)
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
-    if (phase.at === 'stopped' || lack !== null) return { for: 'storage' }
+    if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
     const now = clock.now()
     if (hasKnownLeader(main)) this.#leaderlessSince = null
     else if (this.#leaderlessSince === null) {

@@ -15,7 +15,7 @@ import type { OpenPorts } from './ports.ts'
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
 
 interface ServerMemberOptions
-  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'inTrouble'> {
+  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'onFailure'> {
   readonly opening: OpenPorts
   readonly introduceBy: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
@@ -34,7 +34,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
 
   /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, introduceBy, isInServer, keeps, onFailure: inTrouble, ...rest }: ServerMemberOptions,
+    { opening, introduceBy, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -55,7 +55,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
     )
     member = new ServerMember(opened.room, opened.client, {
       clock: ports.clock,
-      onFailure: inTrouble,
+      onFailure,
       beginLeaving() {
         isLeaving = true
       },

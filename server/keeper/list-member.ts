@@ -27,7 +27,7 @@ export async function serveList(
   const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
   await repair.inspect()
   beforeLoad()
-  const common = { replication: REPLICA, settings: SETTINGS, keeps: true, inTrouble: onFailure }
+  const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
   list = await ServerMember.open({ ...common, opening, secret, introduceBy: signalingFor, isInServer }, (options, changed) =>
     ListClient.open(options, () => {

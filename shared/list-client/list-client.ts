@@ -17,7 +17,7 @@ import type { Host } from '../host/host.ts'
 import type { Item } from '../list/list.ts'
 import type { Index } from '../raft/types.ts'
 
-export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'moved'>
+export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'handleClusterSwitch'>
 
 export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
   readonly #options: Pick<SupervisorOptions, 'registry' | 'room'>

@@ -16,7 +16,10 @@ import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
 import type { ListSupervisor } from './recovery-strategy.ts'
 
-export type ListClientApi = Pick<ListSupervisor, 'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'lack' | 'enqueue'>
+export type ListClientApi = Pick<
+  ListSupervisor,
+  'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'storageError' | 'enqueue'
+>
 export type Hosting = Pick<ListClientApi, 'host'>
 
 interface TabInfo {

@@ -201,7 +201,7 @@ const HEADER = 2
 const TAB = /^[A-Za-z0-9_-]{1,64}$/
 
 function encodeRelayFrame({ step, tab, piece }: RelayFrame): Uint8Array {
-  const name = new TextEncoder().encode(tab)
+  const name = encodeUtf8(tab)
   const bytes = new Uint8Array(HEADER + name.byteLength + piece.byteLength)
   bytes[0] = STEPS.indexOf(step)
   bytes[1] = name.byteLength
@@ -215,6 +215,6 @@ function decodeRelayFrame(bytes: Uint8Array): RelayFrame | null {
   const [code = STEPS.length, length = 0] = bytes
   const step = STEPS[code]
   const end = HEADER + length
-  const tab = new TextDecoder().decode(bytes.subarray(HEADER, end))
+  const tab = decodeUtf8(bytes.subarray(HEADER, end))
   return step === undefined || bytes.byteLength < end || !TAB.test(tab) ? null : { type: 'carry', step, tab, piece: bytes.subarray(end) }
 }

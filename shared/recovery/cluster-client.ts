@@ -289,7 +289,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     this.#reconciler.leave()
     this.#epoch++
     this.#leaderless.reset()
-    const options = { ...this.#optionsFor(cluster), isInTouch: true }
+    const options = { ...this.#optionsFor(cluster), hasPeerInCluster: true }
     const { hosted: nodes, routes } = before.host
     const hosted = nodes.map((node) => [node.id, { ...logOf(node), incarnation: routes.startedAs(node.id) }] as const)
     const left = new Map([...this.#reconciler.guestLogs, ...hosted])

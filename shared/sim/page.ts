@@ -56,7 +56,7 @@ export interface PageOwner {
   readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Settings
-  readonly network: Pick<SimulationNetwork, 'transport' | 'look'>
+  readonly network: Pick<SimulationNetwork, 'transport' | 'updateLinks'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
   /** Called when a record is durable. `place` identifies the node's journal and its browser. */
   landed(place: string, number: number, record: Uint8Array, replaces: boolean): void
@@ -157,7 +157,7 @@ export class SimPage implements Station {
   open(): void {
     const transition = (one: Transition): void => this.#owner.transition?.(one, this, this.#owner.simulation.now)
     const settled = (command: PendingCommand, result: CommandResult): void => this.#owner.settled(this, command, result)
-    const watch = { transition, settled, ...this.#owner.goesOn }
+    const watch = { transition, handleResult: settled, ...this.#owner.goesOn }
     const isOfOneCluster = this.#owner.goesOn === undefined
     this.load<ListSupervisor | ListClient>(
       (changed) => (isOfOneCluster ? openListSupervisor(this.options, changed, watch) : ListClient.open(this.options, changed, watch)),

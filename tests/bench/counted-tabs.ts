@@ -44,8 +44,8 @@ vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof La
   return {
     LazyMesh,
     newTab: () => opening!.tab,
-    openMeshLater: ({ clock }) => new LazyMesh(() => Promise.resolve(opening!.mesh), clock),
-    canLink: () => true,
+    openLazyMesh: ({ clock }) => new LazyMesh(() => Promise.resolve(opening!.mesh), clock),
+    supportsWebRtc: () => true,
   }
 })
 

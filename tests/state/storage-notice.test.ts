@@ -30,7 +30,7 @@ test('shows the no-storage notice, not the stopped notice, while the storage con
   const fixture = inputOf(client)
   const kinds = () => noticesOf(fixture).map(({ is }) => is)
   expect(kinds()).not.toContain('no-storage')
-  Object.defineProperty(client, 'lack', { value: 'lost' })
+  Object.defineProperty(client, 'storageError', { value: 'lost' })
   expect(kinds()).toContain('no-storage')
   expect(kinds()).not.toContain('stopped')
   client.leave()

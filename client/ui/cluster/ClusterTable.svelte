@@ -57,7 +57,7 @@
   }
 </script>
 
-{#snippet table(details: Details | null)}
+{#snippet table(details: ClusterRowDetails | null)}
   {#if offer !== null}<MissingCard missing={offer.missing} kept={fleet.sending} onask={ongoon} />{/if}
   <div class="scrolls">
     <table>
