@@ -1,7 +1,7 @@
 /** The entry point of the page: connects this browser, the list in the address, and the user interface. */
 import { mount, type Component } from 'svelte'
 // Must be imported before any other `pagehide` listener is added, so that open edits are submitted before the list closes.
-import './ui/browser/leaving.ts'
+import './ui/browser/page-hide.ts'
 import App from './ui/App.svelte'
 import { missingStylesheets } from './ui/browser/stylesheets.ts'
 import { language } from './i18n/language.svelte.ts'

@@ -1,6 +1,6 @@
 /** Decodes a file's bytes as text, detecting binary formats and the character encoding. */
 import type { TextFormat } from './known-format.ts'
-import { guessLegacyEncoding } from './older-encodings.ts'
+import { guessLegacyEncoding } from './legacy-encodings.ts'
 
 /** Larger files are rejected. A full list has at most 10 million characters. */
 export const FILE_BYTES = 20 * 1024 * 1024

@@ -4,7 +4,7 @@
  */
 import { clean, cleanLine } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
-import { isDoneHeader, DONE_VALUE } from '../text/tick-words.ts'
+import { isDoneHeader, DONE_VALUE } from '../text/done-words.ts'
 import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */

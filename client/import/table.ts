@@ -1,7 +1,7 @@
 /** Parses CSV and similar tables, and guesses which column holds the items and which their done state. */
 import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
-import { DONE_COLUMN, isDoneHeader, OPEN_VALUE, OPEN_STATE, DONE_VALUE, donePatternFor } from '../text/tick-words.ts'
+import { DONE_COLUMN, isDoneHeader, OPEN_VALUE, OPEN_STATE, DONE_VALUE, donePatternFor } from '../text/done-words.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 import type { ImportedLine } from './types.ts'
 

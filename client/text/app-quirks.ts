@@ -1,6 +1,6 @@
 /** Normalizes text copied from spreadsheets and chat apps. */
 import { isMessage, stripChatPrefixes } from './chats.ts'
-import { DONE_COLUMN, OPEN_VALUE, DONE_VALUE } from './tick-words.ts'
+import { DONE_COLUMN, OPEN_VALUE, DONE_VALUE } from './done-words.ts'
 
 /** A multi-line cell. Spreadsheets quote it and double the quotes inside. */
 const QUOTED_CELL = /(?<=^|[\t\r\n])"((?:[^"]|"")*[\r\n](?:[^"]|"")*)"(?=[\t\r\n]|$)/g

@@ -5,9 +5,9 @@
   import { leaveToInputMethod } from './rows/composition.ts'
   import { releaseDrafts } from './list/drafts.svelte.ts'
   import Front from './front/Front.svelte'
-  import Later from './components/Lazy.svelte'
+  import Lazy from './components/Lazy.svelte'
   import type { LazyParts, ListProps } from './components/lazy-parts.ts'
-  import { keepFocus } from './browser/kept-focus.ts'
+  import { keepFocus } from './browser/focus-recovery.ts'
   import { tolerateTranslation } from './browser/translation.ts'
   import type { Screen, Action } from '../view.ts'
 
@@ -40,7 +40,7 @@
 {#if screen?.at === 'front'}
   <Front {screen} {parts} {onaction} />
 {:else if screen?.at === 'practice'}
-  <Later load={parts.practice} props={{ scenario: screen.scenario, onaction }} />
+  <Lazy load={parts.practice} props={{ scenario: screen.scenario, onaction }} />
 {:else if screen !== null}
   {@const ListPage = listPage()}
   {#key screen.link}<ListPage {screen} {onaction} {parts} />{/key}

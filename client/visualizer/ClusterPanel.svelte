@@ -4,8 +4,8 @@
   import type { OpenList } from '../tab/open-list.ts'
   import { OPEN_LIST } from '../tab/context-key.ts'
   import type { ClusterProps } from '../ui/components/lazy-parts.ts'
-  import RealPanel from './RealPanel.svelte'
-  import Spoken from './Localized.svelte'
+  import LivePanel from './LivePanel.svelte'
+  import Localized from './Localized.svelte'
 
   const props: ClusterProps = $props()
   const { client } = getContext<() => OpenList | null>(OPEN_LIST)()!
@@ -13,8 +13,8 @@
   let cluster = $derived(props.fleet && client.host)
 </script>
 
-<Spoken>
+<Localized>
   {#key cluster}
-    <RealPanel {...props} />
+    <LivePanel {...props} />
   {/key}
-</Spoken>
+</Localized>

@@ -5,8 +5,8 @@
   import type { StepButton, Scenario } from './practice/scenario-steps.ts'
   import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
   import { ITEM } from '../ui/messages/items.ts'
-  import Sign from './ToolIcon.svelte'
-  import { FILES, GUIDE, REAL, NARRATION, WORDS } from './messages-text.ts'
+  import ToolIcon from './ToolIcon.svelte'
+  import { FILES, GUIDE, REAL, NARRATION, WORDS } from './descriptions.ts'
 
   interface Props {
     scenario: Scenario
@@ -90,7 +90,7 @@
       class="others"
       aria-haspopup="menu"
       aria-label={GUIDE.others(NARRATION.titles[scenario.id])}
-      onclick={(event) => (menu = event.currentTarget)}>{NARRATION.titles[scenario.id]}<Sign name="fold" size={16} /></button
+      onclick={(event) => (menu = event.currentTarget)}>{NARRATION.titles[scenario.id]}<ToolIcon name="fold" size={16} /></button
     >
     <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
@@ -105,7 +105,7 @@
       >
     {/each}
     {#if isLast && next !== undefined}
-      <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<Sign name="right" size={14} /></a>
+      <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a>
     {:else if isOwnTurn}
       <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
     {/if}
@@ -118,7 +118,7 @@
         class:seen={finished.has(id)}
         onclick={() => id === scenario.id && onagain()}
       >
-        <i><Sign name="check" size={13} /></i>{NARRATION.titles[id]}
+        <i><ToolIcon name="check" size={13} /></i>{NARRATION.titles[id]}
       </a>
     {/each}
     <label class="rules">

@@ -2,7 +2,7 @@
   /** Legend for the message symbols in the current frame. */
   import type { ClusterFrame } from '../../shared/trace/types.ts'
   import { legendKinds } from './messages.ts'
-  import { messageLabel, votesLegend } from './messages-text.ts'
+  import { messageLabel, votesLegend } from './descriptions.ts'
 
   let { picture }: { picture: ClusterFrame } = $props()
 

@@ -4,7 +4,7 @@
    */
   import type { Snippet } from 'svelte'
   import { language } from '../i18n/language.svelte.ts'
-  import { loadVisualizerTexts } from './i18n/speak.svelte.ts'
+  import { loadVisualizerTexts } from './i18n/texts.svelte.ts'
 
   let { children }: { children: Snippet } = $props()
 </script>

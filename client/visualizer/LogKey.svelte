@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Legend for the log cells. */
-  import { TABLE } from './messages-text.ts'
+  import { TABLE } from './descriptions.ts'
 </script>
 
 <p>

@@ -2,8 +2,8 @@
   /** The newest entries of a log, each with its term. */
   import type { Index } from '../../shared/raft/types.ts'
   import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
-  import { stripOf } from './rows.ts'
-  import { describeEntry, TABLE } from './messages-text.ts'
+  import { stripOf } from './log-cells.ts'
+  import { describeEntry, TABLE } from './descriptions.ts'
 
   let { node, picture }: { node: DrawnNode; picture: ClusterFrame } = $props()
 

@@ -3,14 +3,14 @@
   import { namesOf } from './playback/node-names.ts'
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import Flag from '../ui/cluster/Flag.svelte'
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import { CLUSTER } from '../ui/messages/cluster.ts'
   import { getFlagsContext } from './flags.ts'
   import { partsOf } from './layout.ts'
   import LogKey from './LogKey.svelte'
   import LogStrip from './LogStrip.svelte'
-  import { logOf } from './rows.ts'
-  import { roleName, NARRATION, TABLE } from './messages-text.ts'
+  import { logOf } from './log-cells.ts'
+  import { roleName, NARRATION, TABLE } from './descriptions.ts'
 
   let { crew, picture }: { crew: readonly Participant[]; picture: ClusterFrame } = $props()
 
@@ -44,7 +44,7 @@
         <tr>
           <th scope="row"
             ><span class="who"
-              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><Said words={part} /></span
+              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><UserText words={part} /></span
                 >{/each}</span
             ></th
           >

@@ -8,15 +8,15 @@
   import type { NodeId } from '../../shared/raft/types.ts'
   import { namesOf } from './playback/node-names.ts'
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import { isLargeCluster, largeClusterPlaces, largeClusterRadius, largeClusterSides } from './large-cluster.ts'
   import { getHuesContext, getKeepersContext } from './flags.ts'
   import { sidesOf } from './labels.ts'
   import { nodeRadius, partsOf, placesOf, partitionAxisOf, type Place, type Space } from './layout.ts'
   import MeshNode from './MeshNode.svelte'
   import Messages from './Messages.svelte'
-  import Reef from './PartitionLine.svelte'
-  import { outline, REAL, NARRATION } from './messages-text.ts'
+  import PartitionLine from './PartitionLine.svelte'
+  import { outline, REAL, NARRATION } from './descriptions.ts'
   import { edgesOf } from './edges.ts'
 
   interface Props {
@@ -90,10 +90,10 @@
 </script>
 
 <div class="mesh" role="group" aria-labelledby={id} bind:clientWidth={width} bind:clientHeight={height}>
-  <span {id} hidden><Said words={outline(picture, nameOf)} /></span>
+  <span {id} hidden><UserText words={outline(picture, nameOf)} /></span>
   {#if width > 0}
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
-      {#if isParted}<Reef {room} reef={partitionAxisOf(room)} />{/if}
+      {#if isParted}<PartitionLine {room} reef={partitionAxisOf(room)} />{/if}
       {#each ways as { from, to, is } (`${from} ${to}`)}
         {@const a = placeOf(from)}
         {@const b = placeOf(to)}

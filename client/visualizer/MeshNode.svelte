@@ -3,13 +3,13 @@
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import Boat from '../ui/cluster/Boat.svelte'
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import type { Hue } from '../view.ts'
   import { NEAR_PX } from './large-cluster.ts'
   import { GAP_PX, type Side } from './labels.ts'
   import { isNarrow, type Place, type Space } from './layout.ts'
   import { shapeOf } from './shape.ts'
-  import { briefNodeStatus, nodeStatus, nodeStatusWhilePlaying } from './messages-text.ts'
+  import { briefNodeStatus, nodeStatus, nodeStatusWhilePlaying } from './descriptions.ts'
 
   interface Props {
     node: DrawnNode
@@ -143,11 +143,11 @@
     style:justify-items={align}
     bind:clientWidth={wide}
     bind:clientHeight={high}
-    ><b bind:clientWidth={nameWide}><Said words={shown} /></b>{#if !crowded}<span class="role"
-        ><Said words={isNarrow(room) ? briefNodeStatus(node, picture, nameOf) : words} /></span
+    ><b bind:clientWidth={nameWide}><UserText words={shown} /></b>{#if !crowded}<span class="role"
+        ><UserText words={isNarrow(room) ? briefNodeStatus(node, picture, nameOf) : words} /></span
       >{/if}</span
   >
-  <span {id} hidden><Said words="{called}, {moving ? nodeStatusWhilePlaying(node, picture, nameOf) : words}" /></span>
+  <span {id} hidden><UserText words="{called}, {moving ? nodeStatusWhilePlaying(node, picture, nameOf) : words}" /></span>
 </button>
 
 <style>

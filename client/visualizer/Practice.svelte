@@ -2,9 +2,9 @@
   /** The practice tutorial, localized. */
   import type { PracticeProps } from '../ui/components/lazy-parts.ts'
   import Scenarios from './Scenarios.svelte'
-  import Spoken from './Localized.svelte'
+  import Localized from './Localized.svelte'
 
   let props: PracticeProps = $props()
 </script>
 
-<Spoken><Scenarios {...props} /></Spoken>
+<Localized><Scenarios {...props} /></Localized>

@@ -10,7 +10,7 @@
   import Guide from './Guide.svelte'
   import { Run } from './practice/run.svelte.ts'
   import Viewer from './Viewer.svelte'
-  import { FILES, GUIDE, seconds } from './messages-text.ts'
+  import { FILES, GUIDE, seconds } from './descriptions.ts'
 
   interface Props {
     scenario: Scenario

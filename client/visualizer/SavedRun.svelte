@@ -5,7 +5,7 @@
   import { Playhead } from './playhead.svelte.ts'
   import { SavedSource } from './saved.ts'
   import Viewer from './Viewer.svelte'
-  import { FILES, seconds } from './messages-text.ts'
+  import { FILES, seconds } from './descriptions.ts'
 
   interface Props {
     name: string

@@ -6,11 +6,11 @@
   import type { Recording } from '../../shared/trace/types.ts'
   import Icon from '../ui/components/Icon.svelte'
   import type { PracticeProps } from '../ui/components/lazy-parts.ts'
-  import Masthead from '../ui/list/Header.svelte'
+  import Header from '../ui/list/Header.svelte'
   import Choice from '../ui/components/Choice.svelte'
   import PracticeRun from './PracticeRun.svelte'
   import SavedRun from './SavedRun.svelte'
-  import { GUIDE, REAL, NARRATION, displayModes, WORDS } from './messages-text.ts'
+  import { GUIDE, REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
 
   /** `scenario` is the id from the URL. An unknown id starts the first scenario. */
   let { scenario: id, onaction }: PracticeProps = $props()
@@ -55,11 +55,11 @@
 />
 <svelte:head><title>{NARRATION.titles[scenario.id]} · {GUIDE.practice} · Flotilla</title></svelte:head>
 
-<Masthead line="solid">
+<Header line="solid">
   {#snippet search()}<span class="slash wide">/</span><b>{GUIDE.practice}</b>{/snippet}
   <div class="shown"><Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} /></div>
   <a class="button square" href="./" aria-label={GUIDE.close}><Icon name="close" /></a>
-</Masthead>
+</Header>
 <input
   hidden
   type="file"

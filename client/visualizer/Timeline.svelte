@@ -3,10 +3,10 @@
   import type { RecordingTimeline } from './playback/timeline.ts'
   import { namesOf } from './playback/node-names.ts'
   import { editMarks } from './edit-marks.ts'
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import { laneSpans, marksOf, rulerOf } from './lanes.ts'
   import type { Playhead } from './playhead.svelte.ts'
-  import { NARRATION, seconds, WORDS } from './messages-text.ts'
+  import { NARRATION, seconds, WORDS } from './descriptions.ts'
 
   interface Props {
     film: RecordingTimeline
@@ -35,7 +35,7 @@
 </script>
 
 <ol>
-  {#each film.crew as { node } (node)}<li><Said words={nameOf(node)} /></li>{/each}
+  {#each film.crew as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
 </ol>
 <!-- Time runs to the right in every language. -->
 <div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">

@@ -3,9 +3,9 @@
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
   import { toolsFor, type Tool } from './tools.ts'
-  import Sign from './ToolIcon.svelte'
+  import ToolIcon from './ToolIcon.svelte'
   import type { ToolIconName } from './icons.ts'
-  import { TOOLS } from './messages-text.ts'
+  import { TOOLS } from './descriptions.ts'
 
   interface Props {
     picture: ClusterFrame
@@ -48,7 +48,7 @@
     aria-disabled={deeds.length === 0}
     {onkeydown}
     onfocus={() => (current = nth)}
-    onclick={() => deeds.length > 0 && onactions(deeds)}><Sign name={sign} />{words}</button
+    onclick={() => deeds.length > 0 && onactions(deeds)}><ToolIcon name={sign} />{words}</button
   >
 {/snippet}
 

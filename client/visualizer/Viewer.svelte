@@ -11,21 +11,21 @@
   import { SvelteSet } from 'svelte/reactivity'
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { UserAction } from '../../shared/trace/types.ts'
-  import Depths from './Background.svelte'
+  import Background from './Background.svelte'
   import { stepFor } from './keys.ts'
   import Legend from './Legend.svelte'
   import Logs from './Logs.svelte'
   import Mesh from './Mesh.svelte'
   import type { Playhead } from './playhead.svelte.ts'
-  import Sentences from './Sentences.svelte'
-  import Sides from './Sides.svelte'
+  import Transcript from './Transcript.svelte'
+  import PartitionStatus from './PartitionStatus.svelte'
   import type { ToolIconName } from './icons.ts'
   import type { Source } from './source.ts'
-  import Steps from './Steps.svelte'
+  import PlaybackControls from './PlaybackControls.svelte'
   import Timeline from './Timeline.svelte'
   import Tools from './Tools.svelte'
-  import Said from '../ui/components/UserText.svelte'
-  import { quoted, seconds, WORDS } from './messages-text.ts'
+  import UserText from '../ui/components/UserText.svelte'
+  import { quoted, seconds, WORDS } from './descriptions.ts'
 
   interface Props {
     source: Source
@@ -93,23 +93,23 @@
      element has no accessible name, because that would be read before every sentence. -->
 {#snippet said(words: string)}
   <span class="said"
-    >{#key words}<span class="said"><Said {words} /></span>{/key}</span
+    >{#key words}<span class="said"><UserText {words} /></span>{/key}</span
   >
 {/snippet}
 
 <section class="lab {place} {shown}" aria-label={WORDS.viewer} bind:this={root}>
   {@render guide?.()}
   <section class="water" aria-label={WORDS.mesh}>
-    <Depths />
+    <Background />
     {#if shown === 'words'}
-      <Sentences {playhead} {clock} />
+      <Transcript {playhead} {clock} />
     {:else}
       <div class="clock">
         <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{clock(playhead.at)}</span>
         <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
       </div>
       <div class="legend"><Legend {picture} /></div>
-      <Sides {picture} />
+      <PartitionStatus {picture} />
       <div class="chart">
         <Mesh {crew} {picture} moving={isMoving} chosen={onactions === undefined ? null : chosen} {own} onchoose={choose} />
       </div>
@@ -117,7 +117,7 @@
     {/if}
   </section>
   <div class="run">
-    <Steps
+    <PlaybackControls
       {playhead}
       {quiet}
       {over}

@@ -4,7 +4,7 @@ import { leaderIn } from './playback/queries.ts'
 import type { DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 import type { ClusterView, Tab } from '../view.ts'
 import { partsOf } from './layout.ts'
-import { logOf } from './rows.ts'
+import { logOf } from './log-cells.ts'
 
 /** `tabOf` maps a node to its tab. It returns null for a node that is unknown or should be omitted. */
 export function clusterViewAt(frame: ClusterFrame, view: ClusterView, tabOf: (node: DrawnNode) => Tab | null): ClusterView {

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import type { UserAction, NodeView } from '../../shared/trace/types.ts'
-import { MARKS } from './messages-text.ts'
+import { MARKS } from './descriptions.ts'
 
 export interface Span {
   readonly is: 'follower' | 'candidate' | 'leader'

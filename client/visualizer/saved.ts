@@ -4,7 +4,7 @@ import { RecordingTimeline } from './playback/timeline.ts'
 import type { Sentence } from './playback/narrator.ts'
 import type { Recording } from '../../shared/trace/types.ts'
 import type { Source, PlaybackStop } from './source.ts'
-import { RecordingTranscript } from './story.ts'
+import { RecordingTranscript } from './transcript.ts'
 
 export class SavedSource implements Source {
   readonly film: RecordingTimeline

@@ -1,7 +1,7 @@
 /** Maps each toolbar tool to the user actions that it applies to the selected nodes. */
 import type { NodeId } from '../../shared/raft/types.ts'
 import type { UserAction, ClusterFrame } from '../../shared/trace/types.ts'
-import { TOOLS } from './messages-text.ts'
+import { TOOLS } from './descriptions.ts'
 import type { ToolIconName } from './icons.ts'
 
 export interface Tool {

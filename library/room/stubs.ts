@@ -6,6 +6,9 @@ class NoopHandler {
   handleFrame(): void {}
   handleTransition(): void {}
   receive(): void {}
+  isWatchedBy(): boolean {
+    return false
+  }
 }
 
 export { NoopHandler as Carets, NoopHandler as TracePublisher }

@@ -1,6 +1,6 @@
 /**
  * Detects that this tab's history differs from its leader's, as it does after a disk was restored from a backup (G10). The core compares
- * log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands applied here (I10), and a state
+ * log entries (R17, R22). This file covers what entries cannot show: a snapshot that lacks commands applied here (G14), and a state
  * whose hash differs from the leader's (C23).
  */
 import { TIMES } from '../limits.ts'

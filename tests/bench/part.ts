@@ -38,10 +38,10 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     return served((base) => threeMachines(base, options))
   },
   class: async () => served((await import('./large-room.ts')).classes),
-  rest: async () => served((await import('./rest.ts')).rest),
+  rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),
-  wake: async ({ closings }) => (await import('./rest.ts')).firstEdits(closings, dist),
+  wake: async ({ closings }) => (await import('./idle.ts')).firstEdits(closings, dist),
 }
 
 /** Calls `work` with the address of a server for the built page. */

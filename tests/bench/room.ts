@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { startNostrRelay } from './nostr-relay.ts'
-import { countFrames, sentBy } from './rest.ts'
+import { countFrames, sentBy } from './idle.ts'
 import { closeTabs, pause, startMachine } from './tabs.ts'
 import { bundle, listen, startYSignaling } from './y-site.ts'
 

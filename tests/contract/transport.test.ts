@@ -2,7 +2,7 @@ import { describe, test, vi } from 'vitest'
 import { MemoryNet } from '../../shared/adapters/memory-transport.ts'
 import { Recorder } from '../support/recorder.ts'
 import { transportScenarios } from './transport.ts'
-import type { TransportEnvironment } from './watched.ts'
+import type { TransportEnvironment } from './observed-tab.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 

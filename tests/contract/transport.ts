@@ -1,7 +1,7 @@
 /** The contract of every Transport. */
 import { LIMITS } from '../../shared/limits.ts'
 import { same, type ContractScenario } from './scenario.ts'
-import { bytesOf, isOf, ObservedTab, type TransportEnvironment } from './watched.ts'
+import { bytesOf, isOf, ObservedTab, type TransportEnvironment } from './observed-tab.ts'
 
 async function linked(environment: TransportEnvironment): Promise<readonly [ObservedTab, ObservedTab]> {
   const [a, b] = [await ObservedTab.opened(environment), await ObservedTab.opened(environment)]

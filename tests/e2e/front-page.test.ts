@@ -1,6 +1,6 @@
 /** Share links and files that are typed, pasted or dropped on the front page. */
 import { afterAll, expect, test } from 'vitest'
-import { dropOrPaste } from '../support/hand-over.ts'
+import { dropOrPaste } from '../support/drop-or-paste.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()

@@ -1,7 +1,7 @@
 /** The keeper reconciles two clusters while the author of the losing edits is away. */
 import { afterAll, test } from 'vitest'
 import { forceNewCluster, untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveKeeper } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'

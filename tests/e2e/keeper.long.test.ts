@@ -1,6 +1,6 @@
 /** In real browsers, a list with a keeper stays available while no tab has it open. */
 import { afterAll, test } from 'vitest'
-import { keeperAlone } from '../support/available.ts'
+import { keeperAlone } from '../support/availability-scenarios.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 

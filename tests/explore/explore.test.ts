@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Keys, hash } from './keys.ts'
 import { Moves } from './moves.ts'
 import type { State, Model } from './state.ts'
-import { initialState } from './counterexample.ts'
+import { initialState } from './initial-state.ts'
 
 const NO_EVENTS = { events: {}, statesMax: Infinity, statesMin: 0 }
 const TWO: Model = { name: 'two', ids: ['n1', 'n2'], voters: ['n1', 'n2'], bounds: { timeouts: 2, crashes: 1 }, termMax: 2, ...NO_EVENTS }

@@ -240,8 +240,8 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [
       raft(
         'farewell',
-        'return isQuorum(next, hears) && !isQuorum(inForce, hears) ? removing : said',
-        'return isQuorum(next, hears) || !isQuorum(inForce, hears) ? removing : said',
+        'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval) ? removing : said',
+        'return isQuorum(next, getsRemoval) || !isQuorum(inForce, getsRemoval) ? removing : said',
       ),
     ],
     invariants: 'harm',
@@ -275,7 +275,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: '... after the reason was known',
     model: 'a surplus node removed from five of which two are away',
-    patches: [raft('members', '(reasonKnownAt, freshFrom(scene, known))', '(reasonKnownAt, freshFrom(scene, known)) - 5_000')],
+    patches: [raft('members', '(reasonKnownAt, freshFrom(cluster, peer))', '(reasonKnownAt, freshFrom(cluster, peer)) - 5_000')],
     invariants: 'harm',
     invariant: /cannot go on/,
     moves: 4,

@@ -6,10 +6,10 @@ import { hash } from './keys.ts'
 import { InvariantViolation } from './invariants.ts'
 import { Moves } from './moves.ts'
 import type { Invariants } from './moves.ts'
-import { canCommit, canCommitTogether } from './recovery.ts'
+import { canCommit, canCommitTogether } from './liveness.ts'
 import { committedConfiguration } from './state.ts'
 import type { State, Model } from './state.ts'
-import { initialState } from './counterexample.ts'
+import { initialState } from './initial-state.ts'
 import { describeMove } from './describe.ts'
 
 export interface Violation {

@@ -14,7 +14,7 @@ import {
 } from '../../shared/signaling.ts'
 import { connect, joined, randomToken, start, using } from '../server/fixture.ts'
 import { prng as prngOf, type Prng } from './prng.ts'
-import { anyOdd, mutateValue, GOOD, type PayloadKind } from './odd.ts'
+import { anyOdd, mutateValue, GOOD, type PayloadKind } from './signaling-payloads.ts'
 import { INPUTS, FUZZ_TIMEOUT, rounds, same } from './rounds.ts'
 
 vi.setConfig({ testTimeout: FUZZ_TIMEOUT })

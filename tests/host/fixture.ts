@@ -59,6 +59,7 @@ export class HostFixture {
   /** The snapshot that the stub replica returns. */
   snapshot: Uint8Array | null = null
   readonly replica = {
+    needsCheck: () => false,
     ...NOTHING_AGREED,
     lastApplied: 0,
     level: 1,

@@ -3,10 +3,10 @@
  * name.
  */
 import { startChromium } from '../support/browser.ts'
-import type { StartProxy } from '../support/proxies.ts'
+import type { StartProxy } from '../support/reverse-proxies.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
-import type { VirtualNetwork } from './wires.ts'
+import type { VirtualNetwork } from './virtual-network.ts'
 
 const PORT = 3000
 const HTTPS_PORT = 3443

@@ -1,13 +1,13 @@
 /** Runs scenarios on separate hosts, or skips them with the reason why that is impossible. */
 import { afterAll, afterEach, describe, test } from 'vitest'
 import { findProgram } from '../support/programs.ts'
-import { startCaddy, startNginx } from '../support/proxies.ts'
+import { startCaddy, startNginx } from '../support/reverse-proxies.ts'
 import type { SiteProcess } from '../support/site.ts'
 import type { TestEnvironment } from '../support/environment.ts'
 import { HOSTS, machineScenarios, type NetworkSetup } from './scenarios.ts'
 import { environmentOn } from './environment.ts'
 import { startTurn } from './turn.ts'
-import { whyNoMachines, VirtualNetwork } from './wires.ts'
+import { whyNoMachines, VirtualNetwork } from './virtual-network.ts'
 
 /** The extra program that each network setup runs on the server's host. */
 const EXTRA_PROGRAM: { readonly [place in NetworkSetup]: string | null } = {

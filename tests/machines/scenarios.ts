@@ -1,15 +1,21 @@
 /** End-to-end scenarios between separate hosts, with faults in their network. */
 import { expect } from 'vitest'
 import { KEEPER_LIMITS } from '../../server/keeper/keeper.ts'
-import { newcomerWithoutLeader, keeperAlone, frozenPhones, serverKilled, mixedVersionsWithoutLeader } from '../support/available.ts'
+import {
+  newcomerWithoutLeader,
+  keeperAlone,
+  frozenPhones,
+  serverKilled,
+  mixedVersionsWithoutLeader,
+} from '../support/availability-scenarios.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
-import { recordNotices, recordedNotices } from '../support/said-words.ts'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { recordNotices, recordedNotices } from '../support/recorded-notices.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import type { SiteProcess } from '../support/site.ts'
 import type { Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import type { VirtualNetwork } from './wires.ts'
+import type { VirtualNetwork } from './virtual-network.ts'
 
 /**
  * The network setup. In all but the first, hosts reach only the server's host. With `subnets` that host runs coturn; behind a proxy it

@@ -1,7 +1,7 @@
 /** Runs Debian's coturn on the signaling server's host, for networks in which only that host is reachable. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import type { VirtualNetwork } from './wires.ts'
+import type { VirtualNetwork } from './virtual-network.ts'
 
 const PORT = 3478
 const USER = 'flotilla'

@@ -7,25 +7,25 @@ const election = inFile('election')
 const transfer = inFile('transfer')
 const routes = inFile('routes')
 
-const SET = 'node.pace = within(node.settings, Math.max(needed, narrower, leastPace(node)))'
+const SET = 'node.pace = clampPace(node.settings, Math.max(needed, narrower, minPace(node)))'
 
 export const PACE: readonly Mutant[] = [
   mutant(
     'a leader waits no longer though all answers are slow',
     'ours',
-    pace(SET, 'node.pace = within(node.settings, Math.min(needed, 0))', 'setPace'),
+    pace(SET, 'node.pace = clampPace(node.settings, Math.min(needed, 0))', 'setPace'),
   ),
   mutant('one fast answer narrows the timeout again', 'ours', pace('NARROWING = 1 / 16', 'NARROWING = 1')),
   mutant('a timeout once widened stays so', 'ours', pace('NARROWING = 1 / 16', 'NARROWING = 0')),
   mutant(
     'all timeouts grow for a voter that is gone',
     'ours',
-    pace('now - checkQuorumTime(node)', '-Infinity * checkQuorumTime(node)', 'ways'),
+    pace('now - checkQuorumTime(node)', '-Infinity * checkQuorumTime(node)', 'voterMeasurements'),
   ),
   mutant(
     'learners set the pace',
     'ours',
-    pace('configurationOf(node).voters.map((voter) => role.progress.get(voter.node))', '[...role.progress.values()]', 'ways'),
+    pace('configurationOf(node).voters.map((voter) => role.progress.get(voter.node))', '[...role.progress.values()]', 'voterMeasurements'),
     pace('import { configurationOf, paced,', 'import { paced,'),
   ),
   mutant('lost heartbeats widen nothing', 'ours', pace('** lost) *', '** (0 * lost)) *', 'measure')),
@@ -43,28 +43,36 @@ export const PACE: readonly Mutant[] = [
     'check-quorum does not wait for the slowest voter',
     'ours',
     pace(
-      'Math.max(node.settings.checkQuorum, patient(node, node.settings.electionMax))',
-      'Math.max(node.settings.checkQuorum, patient(node, 0))',
+      'Math.max(node.settings.checkQuorum, scaledTimeout(node, node.settings.electionMax))',
+      'Math.max(node.settings.checkQuorum, scaledTimeout(node, 0))',
       'checkQuorumTime',
     ),
   ),
   mutant(
     'a timeout grows without an end',
     'ours',
-    pace('Math.min(Math.ceil(pace), PACE_MAX)', 'Math.ceil(Math.min(pace, Infinity * PACE_MAX))', 'within'),
+    pace('Math.min(Math.ceil(pace), PACE_MAX)', 'Math.ceil(Math.min(pace, Infinity * PACE_MAX))', 'clampPace'),
   ),
   mutant(
     'a leader may tell all to wait for nothing',
     'ours',
-    pace('Math.max(electionMin, Math.min(', 'Math.max(0 * electionMin, Math.min(', 'within'),
+    pace('Math.max(electionMin, Math.min(', 'Math.max(0 * electionMin, Math.min(', 'clampPace'),
   ),
-  mutant('a follower waits as it likes', 'ours', pace('node.pace = within(node.settings, pace)', 'void [node, pace]', 'keepPace')),
+  mutant(
+    'a follower waits as it likes',
+    'ours',
+    pace('node.pace = clampPace(node.settings, pace)', 'void [node, pace]', 'adoptLeaderTiming'),
+  ),
   mutant(
     'late answers to a campaign teach nothing',
     'ours',
-    pace("node.role.name === 'leader' || isLate(turn)) return", "node.role.name !== 'candidate' || isLate(turn)) return", 'hearVoter'),
+    pace(
+      "node.role.name === 'leader' || isLate(turn)) return",
+      "node.role.name !== 'candidate' || isLate(turn)) return",
+      'handleVoteLatency',
+    ),
   ),
-  mutant('only the last campaign counts', 'ours', pace('slice(1 - CAMPAIGNS_MAX)', 'slice(1_000 * CAMPAIGNS_MAX)', 'noteCampaign')),
+  mutant('only the last campaign counts', 'ours', pace('slice(1 - CAMPAIGNS_MAX)', 'slice(1_000 * CAMPAIGNS_MAX)', 'recordCampaign')),
   mutant(
     'the time that a late node took counts as a slow network',
     'ours',
@@ -73,7 +81,11 @@ export const PACE: readonly Mutant[] = [
   mutant(
     'a member that is far is taken for silent',
     'ours',
-    pace('measured === null ? 0 : needs(settings, measured)', 'measured === null ? 0 : 0 * needs(settings, measured)', 'silentAfter'),
+    pace(
+      'measured === null ? 0 : requiredTimeout(settings, measured)',
+      'measured === null ? 0 : 0 * requiredTimeout(settings, measured)',
+      'silentAfter',
+    ),
   ),
   mutant(
     'an answer that newer ones have overtaken is measured',
@@ -93,29 +105,41 @@ export const PACE: readonly Mutant[] = [
     'RFC 6298',
     pace('variation: took / 2', 'variation: 0 * took', 'measure'),
   ),
-  mutant('answers that vary widen nothing', 'RFC 6298', pace('way.roundTrip + 4 * way.variation', 'way.roundTrip', 'needs')),
+  mutant(
+    'answers that vary widen nothing',
+    'RFC 6298',
+    pace('connection.roundTrip + 4 * connection.variation', 'connection.roundTrip', 'requiredTimeout'),
+  ),
   mutant(
     'heartbeats come no oftener where many are lost',
     'arXiv 2507.15154',
-    pace('beatsNeeded(node.settings, way)), beats', 'beatsAtLeast(node.settings) + 0 * way.loss), beats', 'heartbeatInterval'),
+    pace(
+      'beatsNeeded(node.settings, connection)), beats',
+      'beatsAtLeast(node.settings) + 0 * connection.loss), beats',
+      'heartbeatInterval',
+    ),
   ),
-  mutant('of many heartbeats lost in a row one counts', 'ours', pace('slice(1 - BEATS_MAX)', 'slice(-1 + 0 * BEATS_MAX)', 'noteBeat')),
+  mutant(
+    'of many heartbeats lost in a row one counts',
+    'ours',
+    pace('slice(1 - BEATS_MAX)', 'slice(-1 + 0 * BEATS_MAX)', 'recordHeartbeat'),
+  ),
   mutant(
     'a leader that is late again and again lets nobody wait longer',
     'ours',
-    pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'stallToBear'),
+    pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'toleratedStall'),
   ),
-  mutant('a large room has the pace of a small one', 'ours', pace(', leastPace(node))', ')', 'setPace')),
-  mutant('a leader that was late once lets all wait longer', 'ours', pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'stallToBear')),
+  mutant('a large room has the pace of a small one', 'ours', pace(', minPace(node))', ')', 'setPace')),
+  mutant('a leader that was late once lets all wait longer', 'ours', pace('b - a)[1] ?? 0', 'b - a)[0] ?? 0', 'toleratedStall')),
   mutant(
     'a leader still measures the campaign that it won',
     'ours',
-    pace("campaign === undefined || node.role.name === 'leader' || isLate", 'campaign === undefined || isLate', 'hearVoter'),
+    pace("campaign === undefined || node.role.name === 'leader' || isLate", 'campaign === undefined || isLate', 'handleVoteLatency'),
   ),
   mutant(
     'a quick answer to a campaign makes the next one impatient',
     'ours',
-    pace('Math.max(node.pace, moment.now - campaign.since)', 'moment.now - campaign.since', 'hearVoter'),
+    pace('Math.max(node.pace, moment.now - campaign.since)', 'moment.now - campaign.since', 'handleVoteLatency'),
   ),
   mutant(
     'stickiness ends before timeouts do',

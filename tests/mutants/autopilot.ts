@@ -11,53 +11,53 @@ const pilot = inFile('pilot')
 const PILOT_ONE = members(
   'const isHeldUp = isChangeInFlight(node)',
   'const isHeldUp = node.currentTerm < 0 && isChangeInFlight(node)',
-  'sceneOf',
+  'clusterStatus',
 )
-const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'sceneOf')
+const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'clusterStatus')
 
 export const POLICY: readonly Mutant[] = [
   mutant(
     'a node that was just added counts as silent',
     'etcd a3afec7 / cb7538b',
-    members('Math.max(known.ackedSentAt, known.since, asksSince)', 'Math.max(known.ackedSentAt, asksSince)', 'lastHeard'),
+    members('Math.max(peer.ackedSentAt, peer.since, asksSince)', 'Math.max(peer.ackedSentAt, asksSince)', 'lastContact'),
   ),
   mutant(
     'a leader takes itself for silent',
     'etcd a3afec7 / cb7538b',
-    members('return known === undefined ? now :', 'return known === undefined ? 0 :', 'lastHeard'),
+    members('return peer === undefined ? now :', 'return peer === undefined ? 0 :', 'lastContact'),
   ),
   mutant('the autopilot asks while a change is in flight', 'ours', PILOT_ONE),
   mutant("the autopilot asks before an entry of the leader's term is committed", 'raft-dev 2015, single-server changes', PILOT_TERM),
   mutant(
     'a node that said farewell is removed at once, even if its tab only reloads',
     'ours',
-    autopilot('if (!mayLoseNone && now - heardAt < AUTOPILOT.reload) continue', 'void mayLoseNone', 'removeLeaver'),
+    autopilot('if (!hasNoSpareVoter && now - farewellAt < AUTOPILOT.reload) continue', 'void hasNoSpareVoter', 'removeLeaver'),
   ),
   mutant(
     'a node that said farewell is never removed at once',
     'ours',
-    autopilot('if (!mayLoseNone && now - heardAt', 'if (now - heardAt', 'removeLeaver'),
+    autopilot('if (!hasNoSpareVoter && now - farewellAt', 'if (now - farewellAt', 'removeLeaver'),
   ),
   mutant(
     'a node that said farewell and answers again is removed all the same',
     'ours',
     members(
-      'return heardAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= heardAt',
-      'return heardAt !== undefined && member !== node.id && progress.size >= 0',
+      'return farewellAt !== undefined && member !== node.id && (progress.get(member)?.ackedSentAt ?? -Infinity) <= farewellAt',
+      'return farewellAt !== undefined && member !== node.id && progress.size >= 0',
       'hasLeft',
     ),
   ),
   mutant(
     'the farewell of an older start counts',
     'ours',
-    pilot('if (incarnation >= routes.incarnationOf(node)) this', 'if (incarnation >= 0 || routes) this', 'hearFarewell'),
+    pilot('if (incarnation >= routes.incarnationOf(node)) this', 'if (incarnation >= 0 || routes) this', 'handleFarewell'),
   ),
   mutant(
     'a silent one of three is removed after ten seconds',
     'ours',
     autopilot(
-      'onlyWeighs ? AUTOPILOT.silent : AUTOPILOT.silentAlone',
-      'onlyWeighs || inForce.voters.length > 2 ? AUTOPILOT.silent : AUTOPILOT.silentAlone',
+      'removeEarly ? AUTOPILOT.silent : AUTOPILOT.silentAlone',
+      'removeEarly || inForce.voters.length > 2 ? AUTOPILOT.silent : AUTOPILOT.silentAlone',
       'removeSilent',
     ),
   ),
@@ -65,7 +65,7 @@ export const POLICY: readonly Mutant[] = [
     'a silent voter is never swapped',
     'ours',
     autopilot('inForce.voters.some(mayGo) ||', 'false ||', 'promote'),
-    autopilot('const onlyWeighs = isEven || (inForce', 'const onlyWeighs = isEven && (inForce', 'removeSilent'),
+    autopilot('const removeEarly = isEven || (inForce', 'const removeEarly = isEven && (inForce', 'removeSilent'),
   ),
   mutant(
     'a silent learner stays for ever',
@@ -75,29 +75,29 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'a learner becomes a voter before it has all committed entries',
     'ours',
-    members('known.matchIndex >= node.commitIndex && ', '', 'couldVote'),
+    members('peer.matchIndex >= node.commitIndex && ', '', 'couldVote'),
   ),
-  mutant('a learner votes as soon as it is up', 'ours', members(' && now - known.since >= AUTOPILOT.up', '', 'couldVote')),
+  mutant('a learner votes as soon as it is up', 'ours', members(' && now - peer.since >= AUTOPILOT.up', '', 'couldVote')),
   mutant(
     'a learner that fell silent is made a voter',
     'ours',
-    members('known.matchIndex >= node.commitIndex && isLive(scene, learner.node)', 'known.matchIndex >= node.commitIndex', 'couldVote'),
+    members('peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)', 'peer.matchIndex >= node.commitIndex', 'couldVote'),
   ),
   mutant(
     'the autopilot asks for a vote for guests',
     'ours',
-    members('return learner.votes && isFit && isAlone', 'return isFit && isAlone', 'couldVote'),
+    members('return learner.votes && supportsLevel && isAlone', 'return supportsLevel && isAlone', 'couldVote'),
   ),
   mutant(
     'a tab gets a second voter',
     'ours',
     members('tab !== undefined && !tab.hosted.some((id) => isVoter(inForce, id))', 'tab !== undefined', 'couldVote'),
   ),
-  mutant('a node that said farewell counts as alive', 'ours', members(' && !hasLeft(scene, member)\n}', '\n}', 'isLive')),
+  mutant('a node that said farewell counts as alive', 'ours', members(' && !hasLeft(cluster, member)\n}', '\n}', 'isLive')),
   mutant(
     'a learner that says farewell is removed at once',
     'ours',
-    autopilot('const mayLoseNone = isVoter(inForce, member) && living', 'const mayLoseNone = living', 'removeLeaver'),
+    autopilot('const hasNoSpareVoter = isVoter(inForce, member) && liveVoters', 'const hasNoSpareVoter = liveVoters', 'removeLeaver'),
   ),
   mutant(
     'a silent one of four keeps its seat for minutes',
@@ -107,17 +107,17 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'a silent one of three is removed before its replacement is ready',
     'ours',
-    autopilot('inForce.learners.some((learner) => isStandBy(scene, learner))', 'inForce.learners.length > 0', 'removeSilent'),
+    autopilot('inForce.learners.some((learner) => isPromotable(cluster, learner))', 'inForce.learners.length > 0', 'removeSilent'),
   ),
   mutant(
     'a silent voter is removed before its replacement is added',
     'ours',
-    autopilot(' && promote(scene) === null)', ')', 'removeSilent'),
+    autopilot(' && promote(cluster) === null)', ')', 'removeSilent'),
   ),
   mutant(
     'a tab keeps its first voter, not its main one',
     'ours',
-    autopilot('voting.includes(main.node) ? main.node : voting[0]', 'voting[0]', 'shedSurplus'),
+    autopilot('voting.includes(main.node) ? main.node : voting[0]', 'voting[0]', 'removeExtraNodes'),
   ),
   mutant(
     'a sixth node becomes a voter although no voter is silent',
@@ -128,23 +128,27 @@ export const POLICY: readonly Mutant[] = [
     'the first that cannot go keeps all others',
     'ours',
     autopilot(
-      'scene, next, member, heardAt)\n    if (change !== null) return change',
-      'scene, next, member, heardAt)\n    return change',
+      'cluster, next, member, farewellAt)\n    if (change !== null) return change',
+      'cluster, next, member, farewellAt)\n    return change',
       'removeLeaver',
     ),
   ),
   mutant('a member is let in twice', 'ours', autopilot('!isMember(inForce, main.node)', "main.node !== ''", 'admit')),
-  mutant('a surplus voter stays', 'ours', autopilot('?? shedSurplus(scene) ??', '??', 'autopilot')),
+  mutant('a surplus voter stays', 'ours', autopilot('?? removeExtraNodes(cluster) ??', '??', 'autopilot')),
   mutant(
     'a surplus leader removes itself',
     'ours',
     autopilot(
-      "if (id === node.id) return keep === undefined || scene.isHeldUp ? null : { type: 'transfer', to: keep }\n",
+      "if (id === node.id) return keep === undefined || cluster.isHeldUp ? null : { type: 'transfer', to: keep }\n",
       '',
-      'shedSurplus',
+      'removeExtraNodes',
     ),
   ),
-  mutant('any number of tabs votes', 'ours', autopilot('if (inForce.voters.length >= seats) return null', 'void seats', 'promote')),
+  mutant(
+    'any number of tabs votes',
+    'ours',
+    autopilot('if (inForce.voters.length >= voterSlots) return null', 'void voterSlots', 'promote'),
+  ),
   mutant(
     'any number of members is let in',
     'ours',
@@ -153,25 +157,29 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'new members are added before urgent changes are made',
     'ours',
-    autopilot('return removeLeaver(scene) ??', 'return admit(scene) ?? removeLeaver(scene) ??', 'autopilot'),
+    autopilot('return ( removeLeaver(cluster) ??', 'return admit(cluster) ?? removeLeaver(cluster) ??', 'autopilot'),
   ),
   mutant(
     'surplus nodes go before leavers',
     'ours',
     autopilot(
-      'return removeLeaver(scene) ?? removeSilent(scene) ?? shedSurplus(scene) ??',
-      'return shedSurplus(scene) ?? removeLeaver(scene) ?? removeSilent(scene) ??',
+      'return ( removeLeaver(cluster) ?? removeSilent(cluster) ?? removeExtraNodes(cluster) ??',
+      'return removeExtraNodes(cluster) ?? removeLeaver(cluster) ?? removeSilent(cluster) ??',
       'autopilot',
     ),
   ),
-  mutant('the autopilot asks during a transfer', 'thesis 3.10', members('role.transfer !== null || (isHeldUp', '(isHeldUp', 'sceneOf')),
+  mutant(
+    'the autopilot asks during a transfer',
+    'thesis 3.10',
+    members('role.transfer !== null || (isHeldUp', '(isHeldUp', 'clusterStatus'),
+  ),
 ]
 
 export const STRANGERS: readonly Mutant[] = [
   mutant(
     'a node of another cluster is let in',
     'NuRaft f51ca25, 83a847b',
-    host('if (refusal !== null) return transport.refuse(tab, refusal)\n', '', '#hello'),
+    host('if (refusal !== null) return transport.refuse(tab, refusal)\n', '', '#handleHello'),
     traffic("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
   ),
   mutant(

@@ -13,11 +13,11 @@ const machine = inFile('machine')
 const GAP_APPLIED = sessions(
   "seq > last + 1) return { type: 'gap', expected: last + 1 }\n    if (seq === last + 1)",
   "seq < 1) return { type: 'gap', expected: last + 1 }\n    if (seq > last)",
-  'turn',
+  'classify',
 )
-const REPEAT_APPLIED = sessions('if (seq === last + 1)', 'if (seq >= last && seq > 0)', 'turn')
-const GAP_PASSES = gate('if (seq > last + 1) return', 'if (seq < 0) return', '#judge')
-const REPEAT_PASSES = gate("if (seq <= last) return 'known'", '', '#judge')
+const REPEAT_APPLIED = sessions('if (seq === last + 1)', 'if (seq >= last && seq > 0)', 'classify')
+const GAP_PASSES = gate('if (seq > last + 1) return', 'if (seq < 0) return', '#check')
+const REPEAT_PASSES = gate("if (seq <= last) return 'known'", '', '#check')
 
 const REPLICAS: readonly Mutant[] = [
   mutant('a sequence number may be skipped', 'thesis 6.3', GAP_APPLIED),
@@ -27,22 +27,22 @@ const REPLICAS: readonly Mutant[] = [
   mutant(
     'a repeat gets the result of another command',
     'thesis 6.3',
-    sessions('known.results[seq - known.settled - 1]', 'known.results[Math.max(seq - known.settled - 2, 0)]', 'turn'),
+    sessions('known.results[seq - known.settled - 1]', 'known.results[Math.max(seq - known.settled - 2, 0)]', 'classify'),
   ),
   mutant(
     'a result is forgotten one command too early',
     'thesis 6.3',
-    sessions('seq <= known.settled) return', 'seq <= known.settled + 1) return', 'turn'),
+    sessions('seq <= known.settled) return', 'seq <= known.settled + 1) return', 'classify'),
   ),
   mutant(
     'a command acknowledges its own result',
     'thesis 6.3',
-    sessions('Math.min(header.settled, header.seq - 1)', 'Math.max(header.settled, header.seq)', 'heard'),
+    sessions('Math.min(header.settled, header.seq - 1)', 'Math.max(header.settled, header.seq)', 'confirmResults'),
   ),
   mutant(
     'results are kept for ever',
     'thesis 6.3',
-    sessions('session.results.splice(0, settled - session.settled)\n    session.settled = settled', 'void settled', 'heard'),
+    sessions('session.results.splice(0, settled - session.settled)\n    session.settled = settled', 'void settled', 'confirmResults'),
   ),
   mutant(
     'a snapshot leaves out the results of clients',
@@ -132,29 +132,29 @@ const GATES: readonly Mutant[] = [
     'ours',
     gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
   ),
-  mutant('of commands in one turn each is judged alone', 'ours', gate('    turn.set(session, seq)\n', '', '#judge')),
+  mutant('of commands in one turn each is judged alone', 'ours', gate('    stepSeqs.set(session, seq)\n', '', '#check')),
   mutant(
     'the leader appends commands that no replica can apply',
     'ours',
     gate(
       "    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }\n",
       '',
-      '#judge',
+      '#check',
     ),
   ),
   mutant(
     'a client that sent a gap is told so once for each command after it',
     'ours',
-    gate('if (refusal !== null && !isTold)', 'if (refusal !== null)', 'keep'),
+    gate('if (refusal !== null && !isAlreadyRefused)', 'if (refusal !== null)', 'admitCommands'),
   ),
-  mutant('a gap names the wrong place', 'ours', gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#judge')),
+  mutant('a gap names the wrong place', 'ours', gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#check')),
   mutant(
     'commands are sent on and on',
     'ours',
     core(
       '  for (const { header } of commands.slice(accept(turn, commands))) {\n    const',
       "  const leader = leaderOf(node)\n  if (leader !== null && leader !== node.id) return send(turn, { type: 'Propose', to: leader, term: node.currentTerm, commands })\n  for (const { header } of commands.slice(accept(turn, commands))) {\n    const",
-      'proposeForOther',
+      'handlePropose',
     ),
   ),
   mutant(
@@ -171,8 +171,8 @@ const GATES: readonly Mutant[] = [
     'without a known leader, a client gets no answer',
     'ours',
     core(
-      'turn.refused.push({ session: header.session, seq: header.seq, reason: whyRefused(node), expected: 0 })',
-      'void [header, whyRefused(node)]',
+      'turn.refused.push({ session: header.session, seq: header.seq, reason: refusalReason(node), expected: 0 })',
+      'void [header, refusalReason(node)]',
       'propose',
     ),
   ),
@@ -180,9 +180,9 @@ const GATES: readonly Mutant[] = [
     'a node that is not the leader does not say so',
     'ours',
     core(
-      "    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: whyRefused(node), expected: 0, from: id })\n",
-      '    void [from, term, session, seq, whyRefused(node), id]\n',
-      'proposeForOther',
+      "    send(turn, { type: 'ProposeRefused', to: from, term, session, seq, reason: refusalReason(node), expected: 0, from: id })\n",
+      '    void [from, term, session, seq, refusalReason(node), id]\n',
+      'handlePropose',
     ),
   ),
 ]

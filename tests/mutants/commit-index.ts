@@ -4,7 +4,8 @@ import type { Mutant } from './mutant.ts'
 
 const replication = inFile('replication')
 
-const TELLS = 'if (isTold && Math.min(node.commitIndex, toldUpTo(known)) > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
+const TELLS =
+  'if (isTold && Math.min(node.commitIndex, maxCommitToSend(known)) > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
 const AHEAD = 'return matchIndex < overtaken ? 0 : nextIndex - 1'
 const ANSWERS = 'if (!append.quiet) acknowledge(turn, append, matchIndex)'
 const QUIET = "return state === 'stream' && departing === null"
@@ -13,7 +14,7 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index is sent with the next heartbeat only',
     'ours',
-    replication(TELLS, 'void [isTold, known, toldUpTo, isQuiet]', 'replicate'),
+    replication(TELLS, 'void [isTold, known, maxCommitToSend, isQuiet]', 'replicate'),
   ),
   mutant(
     'a commit index is sent before an entry can carry it',
@@ -23,12 +24,12 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index waits for the ack of the entries it commits',
     'ours',
-    replication(AHEAD, 'void nextIndex\n  return matchIndex < overtaken ? 0 : matchIndex', 'toldUpTo'),
+    replication(AHEAD, 'void nextIndex\n  return matchIndex < overtaken ? 0 : matchIndex', 'maxCommitToSend'),
   ),
   mutant(
     'a member that is still being probed is sent a commit index beyond its match index',
     'ours',
-    replication("if (state === 'probe') return matchIndex", 'void state', 'toldUpTo'),
+    replication("if (state === 'probe') return matchIndex", 'void state', 'maxCommitToSend'),
   ),
   mutant(
     'a member that refused a commit index which overtook entries gets it with a heartbeat only',
@@ -61,12 +62,12 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a member answers a commit index although it agrees with it',
     'ours',
-    replication(ANSWERS, 'acknowledge(turn, append, matchIndex)', 'answerAppend'),
+    replication(ANSWERS, 'acknowledge(turn, append, matchIndex)', 'handleAppendEntries'),
   ),
   mutant(
     'only messages with entries are answered',
     'ours',
-    replication(ANSWERS, 'if (append.entries.length > 0) acknowledge(turn, append, matchIndex)', 'answerAppend'),
+    replication(ANSWERS, 'if (append.entries.length > 0) acknowledge(turn, append, matchIndex)', 'handleAppendEntries'),
   ),
   mutant('a probe need not be answered', 'ours', replication(QUIET, 'void state\n  return departing === null', 'isQuiet')),
   mutant(

@@ -17,7 +17,7 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'the vote is never saved',
     'liferaft index.js',
-    saves('return { number, term, votedFor, commitIndex, from,', 'return { number, term, votedFor: null, commitIndex, from,', 'saveOwed'),
+    saves('return { number, term, votedFor, commitIndex, from,', 'return { number, term, votedFor: null, commitIndex, from,', 'issueSave'),
   ),
   mutant(
     'a vote is answered before it is saved',
@@ -41,15 +41,15 @@ const SAVES: readonly Mutant[] = [
   mutant(
     'an ack waits only for a save that began in the same step',
     'ours',
-    saves('return inFlight?.number ?? null', 'return null', 'waitsFor'),
+    saves('return inFlight?.number ?? null', 'return null', 'requiredSave'),
   ),
   mutant(
     'an ack waits for the save under way, not for the one still to come',
     'ours',
     saves(
-      'if (isOwed(turn)) return issued.number + 1\n  return inFlight?.number ?? null',
-      'return inFlight?.number ?? (isOwed(turn) ? issued.number + 1 : null)',
-      'waitsFor',
+      'if (hasUnsavedChanges(turn)) return issued.number + 1\n  return inFlight?.number ?? null',
+      'return inFlight?.number ?? (hasUnsavedChanges(turn) ? issued.number + 1 : null)',
+      'requiredSave',
     ),
   ),
   mutant(
@@ -96,21 +96,21 @@ const SAVES: readonly Mutant[] = [
     'etcd 897e1cf',
     replication('    forgetDurable(turn, keep)\n', '', 'merge'),
     replication("import { forgetDurable } from './persistence.ts'\n", ''),
-    saves('durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) }', 'durable', 'saveOwed'),
+    saves('durable: { ...durable, lastIndex: Math.min(durable.lastIndex, differs - 1) }', 'durable', 'issueSave'),
     inFile('invariants')("assert(after.saves.durable.lastIndex <= after.log.lastIndex, 'only what is in the log counts as durable')", ''),
   ),
-  mutant('a new vote alone is not worth a save', '@ruvector/raft', saves('node.votedFor !== issued.votedFor || ', '', 'isOwed')),
-  mutant('a new term alone is not worth a save', '@ruvector/raft', saves('node.currentTerm !== issued.term || ', '', 'isOwed')),
-  mutant('new entries alone are not worth a save', 'ours', saves(' || node.log !== issued.log\n}', '\n}', 'isOwed')),
+  mutant('a new vote alone is not worth a save', '@ruvector/raft', saves('node.votedFor !== issued.votedFor || ', '', 'hasUnsavedChanges')),
+  mutant('a new term alone is not worth a save', '@ruvector/raft', saves('node.currentTerm !== issued.term || ', '', 'hasUnsavedChanges')),
+  mutant('new entries alone are not worth a save', 'ours', saves(' || node.log !== issued.log\n}', '\n}', 'hasUnsavedChanges')),
   mutant(
     'a save holds the added entries, not the replaced ones',
     'ours',
-    saves('log.divergence(issued.log)', 'Math.min(issued.log.lastIndex, log.lastIndex) + 1', 'saveOwed'),
+    saves('log.divergence(issued.log)', 'Math.min(issued.log.lastIndex, log.lastIndex) + 1', 'issueSave'),
   ),
   mutant(
     'two saves are in flight',
     'ours',
-    saves('if (inFlight !== null || !isOwed(turn)) return null', 'if (!isOwed(turn)) return null', 'saveOwed'),
+    saves('if (inFlight !== null || !hasUnsavedChanges(turn)) return null', 'if (!hasUnsavedChanges(turn)) return null', 'issueSave'),
   ),
   mutant(
     'a save done makes durable whatever is in the log by now',
@@ -225,7 +225,7 @@ const RUNNERS: readonly Mutant[] = [
     'ours',
     runner('else if (error !== null) this.#record--', 'else this.#hinting = null', '#hint'),
   ),
-  mutant('no hint is ever written', 'ours', runner('if (output.save === null) this.#hintSoon()', '', '#obey')),
+  mutant('no hint is ever written', 'ours', runner('if (output.save === null) this.#hintSoon()', '', '#handleOutput')),
   mutant(
     'a hint that collided is ignored',
     'ours',
@@ -248,7 +248,7 @@ const RUNNERS: readonly Mutant[] = [
       'for (const input of inputs)',
       'deliver',
     ),
-    runner('this.#isTurnDue = false\n    if (this.#stopped !== null || this.#isFrozen) return\n', 'this.#isTurnDue = false\n', '#turn'),
+    runner('this.#isStepDue = false\n    if (this.#stopped !== null || this.#isFrozen) return\n', 'this.#isStepDue = false\n', '#step'),
     runner('if (this.#stopped !== null) return\n    const due', 'const due', '#release'),
     runner('if (this.#stopped !== null) return\n    const first', 'const first', '#write'),
     runner('    this.#cancelWake?.()\n    this.#journal.close()\n', '', 'stop'),
@@ -256,19 +256,19 @@ const RUNNERS: readonly Mutant[] = [
   mutant(
     'an observer is called before the messages are sent',
     'ours',
-    runner('      this.#sendNow(output.send)\n', '', '#turn'),
-    runner('      this.#obey(output)\n', '      this.#sendNow(output.send)\n      this.#obey(output)\n', '#turn'),
+    runner('      this.#sendNow(output.send)\n', '', '#step'),
+    runner('      this.#handleOutput(output)\n', '      this.#sendNow(output.send)\n      this.#handleOutput(output)\n', '#step'),
   ),
   mutant(
     'a save begins before messages that need no save leave',
     'ours',
-    runner('      this.#sendNow(output.send)\n', '', '#turn'),
-    runner('      this.#obey(output)\n', '      this.#obey(output)\n      this.#sendNow(output.send)\n', '#turn'),
+    runner('      this.#sendNow(output.send)\n', '', '#step'),
+    runner('      this.#handleOutput(output)\n', '      this.#handleOutput(output)\n      this.#sendNow(output.send)\n', '#step'),
   ),
   mutant(
     'wakes are named and not kept',
     'ours',
-    runner('if (at >= this.#wakeAt) return', 'if (at >= this.#wakeAt || at > 0) return', '#wake'),
+    runner('if (at >= this.#wakeAt) return', 'if (at >= this.#wakeAt || at > 0) return', '#setTimer'),
   ),
 ]
 

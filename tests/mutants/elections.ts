@@ -68,7 +68,7 @@ const VOTES: readonly Mutant[] = [
     election(
       "if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(turn), graced: false }\n  }\n  reply",
       '}\n  reply',
-      'answerVote',
+      'handleRequestVote',
     ),
   ),
   mutant(
@@ -82,12 +82,12 @@ const COUNTING: readonly Mutant[] = [
   mutant(
     'a late answer to a pre-vote counts as a vote',
     'openraft 511f33c7',
-    election(VOTE_OF_ROUND, "role.name === 'candidate' && answer.asked === node.currentTerm", 'countVote'),
+    election(VOTE_OF_ROUND, "role.name === 'candidate' && answer.asked === node.currentTerm", 'handleVoteReply'),
   ),
   mutant(
     'a vote of an earlier term counts',
     'openraft 511f33c7',
-    election(VOTE_OF_ROUND, "role.name === 'candidate' && !answer.preVote", 'countVote'),
+    election(VOTE_OF_ROUND, "role.name === 'candidate' && !answer.preVote", 'handleVoteReply'),
   ),
   mutant(
     'a pre-vote of an earlier round counts',
@@ -95,7 +95,7 @@ const COUNTING: readonly Mutant[] = [
     election(
       "role.name === 'pre-candidate' && answer.preVote && answer.asked === node.currentTerm + 1",
       "role.name === 'pre-candidate' && answer.preVote",
-      'countVote',
+      'handleVoteReply',
     ),
   ),
   mutant(
@@ -104,9 +104,9 @@ const COUNTING: readonly Mutant[] = [
     election(
       'granted: new Set(), reason, deadline',
       "granted: node.role.name === 'pre-candidate' ? node.role.granted : new Set(), reason, deadline",
-      'askWhetherItCouldWin',
+      'startPreVote',
     ),
-    election('if (couldWin(node, new Set())) return', 'if (couldWin(node, node.role.granted)) return', 'askWhetherItCouldWin'),
+    election('if (couldWin(node, new Set())) return', 'if (couldWin(node, node.role.granted)) return', 'startPreVote'),
   ),
   mutant(
     'votes of one term count in the next',
@@ -117,8 +117,8 @@ const COUNTING: readonly Mutant[] = [
       'campaignNow',
     ),
     election(
-      'if (node.settings.preVote) askWhether',
-      "if (node.settings.preVote && role.name !== 'candidate') askWhether",
+      'if (node.settings.preVote) startPreVote',
+      "if (node.settings.preVote && role.name !== 'candidate') startPreVote",
       'campaignIfDue',
     ),
   ),
@@ -135,7 +135,7 @@ const COUNTING: readonly Mutant[] = [
   mutant(
     'a candidate that learns a newer term campaigns in that term',
     'openraft b06cbb37',
-    election('becomeFollower(turn, answer.term, null)\n    return', 'node.currentTerm = answer.term\n    return', 'countVote'),
+    election('becomeFollower(turn, answer.term, null)\n    return', 'node.currentTerm = answer.term\n    return', 'handleVoteReply'),
   ),
   mutant(
     'a refused pre-vote with a newer term is ignored',
@@ -143,7 +143,7 @@ const COUNTING: readonly Mutant[] = [
     election(
       'answer.term > node.currentTerm && !(answer.preVote && answer.granted)',
       'answer.term > node.currentTerm && !answer.preVote',
-      'countVote',
+      'handleVoteReply',
     ),
   ),
   mutant(
@@ -160,7 +160,7 @@ const PRE_VOTES: readonly Mutant[] = [
   mutant(
     'nodes campaign without a pre-vote',
     'thesis 9.6',
-    election('if (node.settings.preVote) askWhether', 'if (node.settings.preVote && moment.now < 0) askWhether', 'campaignIfDue'),
+    election('if (node.settings.preVote) startPreVote', 'if (node.settings.preVote && moment.now < 0) startPreVote', 'campaignIfDue'),
   ),
   mutant(
     'asking whether it could win raises the term',
@@ -168,7 +168,7 @@ const PRE_VOTES: readonly Mutant[] = [
     election(
       "node.role = { name: 'pre-candidate',",
       "node.currentTerm++\n  node.votedFor = null\n  node.role = { name: 'pre-candidate',",
-      'askWhetherItCouldWin',
+      'startPreVote',
     ),
   ),
   mutant(
@@ -177,10 +177,14 @@ const PRE_VOTES: readonly Mutant[] = [
     election(
       'if (!asked.preVote && asked.term > node.currentTerm) becomeFollower',
       'if (asked.term > node.currentTerm) becomeFollower',
-      'answerVote',
+      'handleRequestVote',
     ),
   ),
-  mutant('a pre-vote given is a vote given', 'thesis 9.6', election('if (granted && !asked.preVote) {', 'if (granted) {', 'answerVote')),
+  mutant(
+    'a pre-vote given is a vote given',
+    'thesis 9.6',
+    election('if (granted && !asked.preVote) {', 'if (granted) {', 'handleRequestVote'),
+  ),
   mutant(
     'a node that hears a leader grants pre-votes against it',
     'decentralizedthoughts.github.io, 2020-12-12',

@@ -7,64 +7,72 @@ const deaths = inFile('deaths')
 const host = inFile('host')
 
 export const GONE: readonly Mutant[] = [
-  mutant('a dead leader is still believed in', 'ours', gone('isCertain ? { leader: null, heardAt: -Infinity } : role', 'role', 'hearGone')),
-  mutant('every node reported gone is taken for the leader', 'ours', gone(' || !nodes.includes(node.role.leader)', '', 'hearGone')),
+  mutant(
+    'a dead leader is still believed in',
+    'ours',
+    gone('isCertain ? { leader: null, heardAt: -Infinity } : role', 'role', 'handleGone'),
+  ),
+  mutant('every node reported gone is taken for the leader', 'ours', gone(' || !nodes.includes(node.role.leader)', '', 'handleGone')),
   mutant(
     "all nodes that learn of a leader's death campaign at once",
     'ours',
-    gone('from + successorWaits(node, place)', 'from', 'hearGone'),
+    gone('from + successorDelay(node, place)', 'from', 'handleGone'),
   ),
   mutant(
     'a node that is gone gets a turn to campaign',
     'ours',
-    gone('.voters.filter((voter) => !nodes.includes(voter.node))', '.voters', 'hearGone'),
+    gone('.voters.filter((voter) => !nodes.includes(voter.node))', '.voters', 'handleGone'),
   ),
   mutant(
     'a hint that the leader is gone delays nodes that were about to campaign',
     'ours',
-    gone('Math.min(role.deadline, from', 'Math.max(role.deadline, from', 'hearGone'),
+    gone('Math.min(role.deadline, from', 'Math.max(role.deadline, from', 'handleGone'),
   ),
-  mutant('a hint is a fact', 'ours', gone('const from = isCertain ?', 'const from = isCertain || !isCertain ?', 'hearGone')),
+  mutant('a hint is a fact', 'ours', gone('const from = isCertain ?', 'const from = isCertain || !isCertain ?', 'handleGone')),
   mutant(
     'a leader that is doubted is forgotten',
     'ours',
-    gone('const believed = isCertain ?', 'const believed = isCertain || !isCertain ?', 'hearGone'),
+    gone('const believed = isCertain ?', 'const believed = isCertain || !isCertain ?', 'handleGone'),
   ),
   mutant(
     'voters that heard the leader lately refuse a candidate that follows a hint',
     'ours',
-    gone("reason: 'leader-gone', deadline", "reason: 'timeout', deadline", 'hearGone'),
+    gone("reason: 'leader-gone', deadline", "reason: 'timeout', deadline", 'handleGone'),
   ),
   mutant(
     'the locks of other tabs are not watched',
     'ours',
-    deaths('this.#locks === null || this.#watched.has(tab)', 'tab.length > 0 || this.#watched.has(tab)', '#keep'),
+    deaths('this.#locks === null || this.#watched.has(tab)', 'tab.length > 0 || this.#watched.has(tab)', '#setWatched'),
   ),
-  mutant('a leader is doubted as soon as it owes one heartbeat', 'ours', gone('const OWED = 2', 'const OWED = 1')),
+  mutant(
+    'a leader is doubted as soon as it owes one heartbeat',
+    'ours',
+    gone('const MISSED_HEARTBEATS = 2', 'const MISSED_HEARTBEATS = 1'),
+  ),
   mutant(
     'heartbeats that have become rare are owed as early as ever',
     'ours',
-    gone('OWED * paced(node, node.settings.heartbeat)', 'OWED * node.settings.heartbeat', 'hearGone'),
+    gone('MISSED_HEARTBEATS * paced(node, node.settings.heartbeat)', 'MISSED_HEARTBEATS * node.settings.heartbeat', 'handleGone'),
     gone('import { configurationOf, paced } from', 'import { configurationOf } from'),
   ),
   mutant(
     'all that doubt a leader which has been silent ask at once',
     'ours',
-    gone('Math.max(moment.now, role.heardAt + OWED', '(role.heardAt + OWED', 'hearGone'),
+    gone('Math.max(moment.now, role.heardAt + MISSED_HEARTBEATS', '(role.heardAt + MISSED_HEARTBEATS', 'handleGone'),
   ),
   mutant(
     'a tab that is out of sight is waited for',
     'ours',
-    deaths('if (!tabs.includes(tab)) this.#forget(tab)', 'if (!tabs.includes(tab)) void tab', '#keep'),
+    deaths('if (!tabs.includes(tab)) this.#forget(tab)', 'if (!tabs.includes(tab)) void tab', '#setWatched'),
   ),
   mutant('a hidden tab is waited for again and again', 'ours', deaths('    this.#watched.get(tab)?.()\n', '', '#forget')),
   mutant('a tab that becomes visible again is not waited for', 'ours', deaths('    this.#watched.delete(tab)\n', '', '#forget')),
   mutant(
     'a tab is waited for again with every look',
     'ours',
-    deaths('this.#locks === null || this.#watched.has(tab)', 'this.#locks === null', '#keep'),
+    deaths('this.#locks === null || this.#watched.has(tab)', 'this.#locks === null', '#setWatched'),
   ),
-  mutant('a tab that left hears of deaths', 'ours', deaths('    this.#keep([])\n', '', 'end')),
+  mutant('a tab that left hears of deaths', 'ours', deaths('    this.#setWatched([])\n', '', 'end')),
   mutant(
     'locks of tabs of other machines are waited for',
     'ours',

@@ -29,10 +29,10 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'messages sent before a refusal count as under way for ever',
     'ours',
-    replication('known.matchIndex) + 1,\n    flow: forget(known.flow),', 'known.matchIndex) + 1,', 'mismatched'),
+    replication('known.matchIndex) + 1,\n    flow: clearInFlight(known.flow),', 'known.matchIndex) + 1,', 'mismatched'),
   ),
-  mutant('the window never shrinks', 'RFC 6817', flow('Math.floor(flow.window / 2)', 'flow.window', 'arrived')),
-  mutant('the window never grows', 'ours', flow('flow.window + Math.floor(bytes * room)', 'flow.window + 0 * room', 'arrived')),
+  mutant('the window never shrinks', 'RFC 6817', flow('Math.floor(flow.window / 2)', 'flow.window', 'adjustWindow')),
+  mutant('the window never grows', 'ours', flow('flow.window + Math.floor(bytes * room)', 'flow.window + 0 * room', 'adjustWindow')),
   mutant(
     'the window grows without end',
     'ours',
@@ -45,52 +45,60 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'the window shrinks below the least',
     'ours',
-    flow('Math.max(Math.floor(flow.window / 2), windowMin)', 'Math.floor(flow.window / 2)', 'arrived'),
+    flow('Math.max(Math.floor(flow.window / 2), windowMin)', 'Math.floor(flow.window / 2)', 'adjustWindow'),
   ),
   mutant(
     'the window is halved for each ack that is late',
     'RFC 5681',
-    flow('const isCurrent = sentAt >= flow.narrowedAt', 'const isCurrent = true', 'arrived'),
+    flow('const isCurrent = sentAt >= flow.narrowedAt', 'const isCurrent = true', 'adjustWindow'),
   ),
-  mutant('few bytes widen the window, and narrow it', 'RFC 7661', flow('if (2 * bytesUnderWay < flow.window) return told', '', 'arrived')),
+  mutant(
+    'few bytes widen the window, and narrow it',
+    'RFC 7661',
+    flow('if (2 * bytesUnderWay < flow.window) return told', '', 'adjustWindow'),
+  ),
   mutant(
     'any ack is prompt',
     'RFC 6817',
-    flow('1 - (took - told.leastTook) / heartbeat', '1 - Math.min(took - told.leastTook, 0) / heartbeat', 'arrived'),
+    flow('1 - (took - told.leastTook) / heartbeat', '1 - Math.min(took - told.leastTook, 0) / heartbeat', 'adjustWindow'),
   ),
-  mutant('an answer that waited for a late leader narrows the window', 'ours', flow('if (isLate) return flow', '', 'arrived')),
+  mutant('an answer that waited for a late leader narrows the window', 'ours', flow('if (isLate) return flow', '', 'adjustWindow')),
   mutant(
     'a longer round trip is never learnt',
     'RFC 6817',
-    flow('return now - flow.measuredAt < MEASURE_EVERY * took ? told :', 'return took >= 0 ? told :', 'arrived'),
+    flow('return now - flow.measuredAt < MEASURE_EVERY * took ? told :', 'return took >= 0 ? told :', 'adjustWindow'),
   ),
   mutant(
     'the round trip is measured all the time',
     'ours',
-    flow('now - flow.measuredAt < MEASURE_EVERY * took', 'now < flow.measuredAt', 'arrived'),
+    flow('now - flow.measuredAt < MEASURE_EVERY * took', 'now < flow.measuredAt', 'adjustWindow'),
   ),
   mutant(
     'a message that was sent before the measurement began is measured',
     'ours',
-    flow('return isCurrent ? { ...flow, window: windowMin', 'return took >= 0 ? { ...flow, window: windowMin', 'arrived'),
+    flow('return isCurrent ? { ...flow, window: windowMin', 'return took >= 0 ? { ...flow, window: windowMin', 'adjustWindow'),
   ),
   mutant(
     'a message that another overtook is sent again',
     'ours',
     replication('if (isEarly) return', 'if (isEarly && node.currentTerm < 0) return', 'mismatched'),
   ),
-  mutant('a lost message is never noticed', 'ours', flow('< way + heartbeat', '< way + heartbeat * Infinity', 'mayStillArrive')),
+  mutant(
+    'a lost message is never noticed',
+    'ours',
+    flow('< roundTrip + heartbeat', '< roundTrip + heartbeat * Infinity', 'mayStillArrive'),
+  ),
   mutant(
     'on a slow link a message counts as lost before its ack is due',
     'ours',
-    flow('< way + heartbeat', '< 0 * way + heartbeat', 'mayStillArrive'),
+    flow('< roundTrip + heartbeat', '< 0 * roundTrip + heartbeat', 'mayStillArrive'),
   ),
   mutant(
     'the window outlives a silence',
     'ours',
     replication(
       'nextIndex: known.matchIndex + 1, flow: newFlow(node.settings) }',
-      'nextIndex: known.matchIndex + 1, flow: forget(known.flow) }',
+      'nextIndex: known.matchIndex + 1, flow: clearInFlight(known.flow) }',
       'heartbeatIfDue',
     ),
   ),
@@ -102,6 +110,6 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'answers to chunks of a snapshot do not measure the round trip',
     'ours',
-    snapshot('const hasArrived = answer.offset === offset + bytes', 'const hasArrived = offset + bytes < 0', 'hearInstallReply'),
+    snapshot('const hasArrived = answer.offset === offset + bytes', 'const hasArrived = offset + bytes < 0', 'handleInstallReply'),
   ),
 ]

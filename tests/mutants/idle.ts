@@ -13,24 +13,24 @@ export const REST: readonly Mutant[] = [
   mutant(
     'a silent member keeps all awake',
     'ours',
-    rest(' && isHeard(known)', ' && isHeard({ ...known, ackedSentAt: Infinity })', 'isBusy'),
+    rest(' && repliedRecently(known)', ' && repliedRecently({ ...known, ackedSentAt: Infinity })', 'isBusy'),
   ),
   mutant(
     'a leader that is given something to do rests on',
     'ours',
-    rest('if (node.rests && node.role.name', 'if (!node.rests && node.role.name', 'rouseIfBusy'),
+    rest('if (node.rests && node.role.name', 'if (!node.rests && node.role.name', 'leaveIdleIfBusy'),
   ),
   mutant(
     'a leader that is roused sends its next heartbeat when it was due',
     'ours',
-    rest('heartbeatDue: now, rest: { due: now', 'rest: { due: now', 'rouse'),
+    rest('heartbeatDue: now, rest: { due: now', 'rest: { due: now', 'leaveIdle'),
   ),
   mutant(
     'after a rest all members count as silent',
     'ours',
-    rest('{ due: now, answered, endedAt: now }', '{ due: now, answered: answered + Infinity, endedAt: now }', 'rouse'),
+    rest('{ due: now, answered, endedAt: now }', '{ due: now, answered: answered + Infinity, endedAt: now }', 'leaveIdle'),
   ),
-  mutant('a follower that is roused waits as long as before', 'ours', rest('deadline, graced', 'graced', 'rouse')),
+  mutant('a follower that is roused waits as long as before', 'ours', rest('deadline, graced', 'graced', 'leaveIdle')),
   mutant(
     'members that rest are sent heartbeats as ever',
     'ours',
@@ -39,23 +39,23 @@ export const REST: readonly Mutant[] = [
   mutant(
     'who misses a leader that rests campaigns at once',
     'ours',
-    election('  if (node.rests) return rouse(turn)\n', '', 'campaignIfDue'),
+    election('  if (node.rests) return leaveIdle(turn)\n', '', 'campaignIfDue'),
   ),
-  mutant('who rests is not woken by being asked for a vote', 'ours', election('  rouse(turn, true)\n', '', 'answerVote')),
+  mutant('who rests is not woken by being asked for a vote', 'ours', election('  leaveIdle(turn, true)\n', '', 'handleRequestVote')),
   mutant(
     'a leader that rests has no successors',
     'ours',
-    farewell('(node.rests ? REST_HEARTBEAT : 0)', '0 * REST_HEARTBEAT', 'successorsOf'),
+    farewell('(node.rests ? IDLE_HEARTBEAT : 0)', '0 * IDLE_HEARTBEAT', 'successorsOf'),
   ),
   mutant(
     'whoever knows no leader rests before it has asked for votes',
     'ours',
-    rest('!hasAsked || leaderOf(before)', '(!hasAsked && false) || leaderOf(before)', 'restAlone'),
+    rest('!hasAsked || leaderOf(before)', '(!hasAsked && false) || leaderOf(before)', 'enterIdleWithoutLeader'),
   ),
   mutant(
     'whoever knows no leader waits a whole timeout after its rest',
     'ours',
-    rest('freshDeadline(turn) - paced(node, node.settings.electionMin)', 'freshDeadline(turn)', 'rouse'),
+    rest('freshDeadline(turn) - paced(node, node.settings.electionMin)', 'freshDeadline(turn)', 'leaveIdle'),
   ),
-  mutant('a leader that rests owes heartbeats', 'ours', gone('  rouse(turn)\n', '', 'hearGone')),
+  mutant('a leader that rests owes heartbeats', 'ours', gone('  leaveIdle(turn)\n', '', 'handleGone')),
 ]

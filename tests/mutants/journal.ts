@@ -16,12 +16,16 @@ const RECORDS: readonly Mutant[] = [
   mutant(
     'a flipped bit is not noticed',
     'ours',
-    record("if (!isSound(bytes, packed)) return reject({ type: 'checksum' })\n", '  void isSound(bytes, packed)\n', 'decodeRecord'),
+    record(
+      "if (!hasValidChecksum(bytes, packed)) return reject({ type: 'checksum' })\n",
+      '  void hasValidChecksum(bytes, packed)\n',
+      'decodeRecord',
+    ),
   ),
   mutant(
     'half of a checksum is compared',
     'ours',
-    record('for (let k = 0; k < CHECKSUM_BYTES; k++)', 'for (let k = 0; k < CHECKSUM_BYTES / 2; k++)', 'isSound'),
+    record('for (let k = 0; k < CHECKSUM_BYTES; k++)', 'for (let k = 0; k < CHECKSUM_BYTES / 2; k++)', 'hasValidChecksum'),
   ),
   mutant(
     'a record under a wrong key is taken',
@@ -89,20 +93,20 @@ const REPLAYS: readonly Mutant[] = [
     'ours',
     replay("if (number !== first.number + k) return reject({ type: 'gap', expected: first.number + k, got: number })\n", '', 'replay'),
   ),
-  mutant('a term that falls is not noticed', 'ours', replay("  if (save.term < state.term) return 'the term falls'\n", '', 'whatIsWrong')),
+  mutant('a term that falls is not noticed', 'ours', replay("  if (save.term < state.term) return 'the term falls'\n", '', 'validateSave')),
   mutant(
     'a second vote in a term is not noticed',
     'ours',
     replay(
       "if (save.term === state.term && state.votedFor !== null && save.votedFor !== state.votedFor) return 'two votes in one term'\n",
       '',
-      'whatIsWrong',
+      'validateSave',
     ),
   ),
   mutant(
     'missing entries are not noticed',
     'ours',
-    replay("  if (save.from > lastIndex(state) + 1) return 'entries are missing'\n", '', 'whatIsWrong'),
+    replay("  if (save.from > lastIndex(state) + 1) return 'entries are missing'\n", '', 'validateSave'),
   ),
   mutant(
     'a term that falls along the log is not noticed',
@@ -110,13 +114,13 @@ const REPLAYS: readonly Mutant[] = [
     replay(
       "if (before !== undefined && first !== undefined && first.term < before.term) return 'a term in the log falls'\n",
       '',
-      'whatIsWrong',
+      'validateSave',
     ),
   ),
   mutant(
     'a committed entry may be dropped',
     'ours',
-    replay("if (save.from + save.entries.length - 1 < committed) return 'a committed entry is dropped'\n", '', 'whatIsWrong'),
+    replay("if (save.from + save.entries.length - 1 < committed) return 'a committed entry is dropped'\n", '', 'validateSave'),
   ),
   mutant(
     'a committed entry may be replaced',
@@ -124,7 +128,7 @@ const REPLAYS: readonly Mutant[] = [
     replay(
       "if (save.entries[index - save.from]!.term !== entries[index - base.index - 1]!.term) return 'a committed entry is replaced'\n",
       '',
-      'whatIsWrong',
+      'validateSave',
     ),
   ),
   mutant(
@@ -138,11 +142,11 @@ const REPLAYS: readonly Mutant[] = [
     replay(
       'state.entries.length = save.from - state.base.index - 1',
       'state.entries.length = Math.max(state.entries.length, save.from - state.base.index - 1)',
-      'take',
+      'applySave',
     ),
   ),
-  mutant('the vote is not read back', 'liferaft index.js', replay('  state.votedFor = save.votedFor\n', '', 'take')),
-  mutant('the term is not read back', '@usex/raft', replay('  state.term = save.term\n', '', 'take')),
+  mutant('the vote is not read back', 'liferaft index.js', replay('  state.votedFor = save.votedFor\n', '', 'applySave')),
+  mutant('the term is not read back', '@usex/raft', replay('  state.term = save.term\n', '', 'applySave')),
   mutant(
     'the commit index may lie beyond the log',
     'ours',
@@ -156,7 +160,11 @@ const REPLAYS: readonly Mutant[] = [
   mutant(
     'a rewrite without its end is taken',
     'ours',
-    replay("if (isOwing(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })\n", '', 'replay'),
+    replay(
+      "if (isRewriteIncomplete(state)) return reject({ type: 'contradiction', number: last, why: 'a rewrite without its end' })\n",
+      '',
+      'replay',
+    ),
   ),
   mutant(
     'a retired node runs again',
@@ -170,7 +178,7 @@ const REPLAYS: readonly Mutant[] = [
   mutant(
     'a rewrite forgets the vote',
     'ours',
-    rewrite("{ ...state, kind: 'base'", "{ ...state, votedFor: null, kind: 'base'", 'beginWithout'),
+    rewrite("{ ...state, kind: 'base'", "{ ...state, votedFor: null, kind: 'base'", 'baseRecord'),
   ),
   mutant('a rewrite holds its first part only', 'ours', rewrite('const saves = all.map(', 'const saves = all.slice(1).map(', 'rewrite')),
   mutant(
@@ -188,19 +196,19 @@ const STARTS: readonly Mutant[] = [
     'ours',
     replay('last: state.last + records.length }', 'last: state.last }', 'beginStart'),
   ),
-  mutant('the founder of a list has not voted for itself', 'ours', birth('votedFor: minting.node,', 'votedFor: null,', 'found')),
+  mutant('the founder of a list has not voted for itself', 'ours', birth('votedFor: identity.node,', 'votedFor: null,', 'createListNode')),
   mutant(
     'a list is founded with nothing in its log',
     'ours',
-    birth('commitIndex: entries.length, entries }', 'commitIndex: 0, entries: [] }', 'found'),
+    birth('commitIndex: entries.length, entries }', 'commitIndex: 0, entries: [] }', 'createListNode'),
   ),
   mutant(
     'a node that is minted to join counts as a voter',
     'ours',
     minting(
       '{ term: 0, votedFor: null, commitIndex: 0, entries: [] }',
-      "{ term: 1, votedFor: minting.node, commitIndex: 1, entries: [{ index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters: [{ node: minting.node, machine: minting.machine, levels: { min: 1, max: 1 }, votes: true }], learners: [] } } }] }",
-      'mint',
+      "{ term: 1, votedFor: identity.node, commitIndex: 1, entries: [{ index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters: [{ node: identity.node, machine: identity.machine, levels: { min: 1, max: 1 }, votes: true }], learners: [] } } }] }",
+      'createEmptyNode',
     ),
   ),
 ]

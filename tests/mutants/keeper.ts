@@ -8,19 +8,19 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'beside a keeper, a hidden phone keeps its vote',
     'ours',
-    besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed', 'mayStay'),
+    besideKeeper('(tab?.seen === true && isListUsed)', 'isListUsed', 'isEligibleVoter'),
   ),
   mutant(
     'beside a keeper, phones keep their votes although nobody uses the list',
     'ours',
-    besideKeeper('(tab?.seen === true && isListUsed)', 'tab?.seen === true', 'mayStay'),
+    besideKeeper('(tab?.seen === true && isListUsed)', 'tab?.seen === true', 'isEligibleVoter'),
   ),
-  mutant('a keeper has a single other voter', 'ours', besideKeeper('most - (most % 2)', 'most', 'seatPairs')),
+  mutant('a keeper has a single other voter', 'ours', besideKeeper('most - (most % 2)', 'most', 'assignVoterPairs')),
   mutant('a keeper that is started again waits before it leads', 'ours', inFile('pilot')(' || isToKeeper', '', 'advise')),
   mutant(
     'a keeper that stops gives its vote to a tab that may be gone',
     'ours',
-    inFile('autopilot')('leavesSince(scene)', '-Infinity', 'promote'),
+    inFile('autopilot')('leavingSince(cluster)', '-Infinity', 'promote'),
   ),
   mutant(
     'a keeper that stops does not wait until the tabs can go on',

@@ -33,17 +33,25 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a removal goes with a farewell although the others have a majority without it',
     'etcd#10563',
-    farewell('return isQuorum(next, hears) && !isQuorum(inForce, hears)', 'return isQuorum(next, hears)', 'withOwnRemoval'),
+    farewell(
+      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
+      'return isQuorum(next, getsRemoval)',
+      'withOwnRemoval',
+    ),
   ),
   mutant(
     'a removal goes with a farewell although too few nodes hear it to commit it',
     'ours',
-    farewell('return isQuorum(next, hears) && !isQuorum(inForce, hears)', 'return !isQuorum(inForce, hears)', 'withOwnRemoval'),
+    farewell(
+      'return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)',
+      'return !isQuorum(inForce, getsRemoval)',
+      'withOwnRemoval',
+    ),
   ),
   mutant(
     'no removal goes with a farewell, so the last of two cannot go on',
     'etcd#10563',
-    farewell('return isQuorum(next, hears) && !isQuorum(inForce, hears)', 'return hears(node.id)', 'withOwnRemoval'),
+    farewell('return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)', 'return getsRemoval(node.id)', 'withOwnRemoval'),
   ),
   mutant(
     'a removal is appended after a gap',
@@ -59,7 +67,7 @@ const FAREWELLS: readonly Mutant[] = [
     'ours',
     host(
       '    if (isForGood) transport.farewell(frames)\n',
-      '    for (const { farewell } of frames) if (farewell.append !== null && speaker) this.#runners.get(speaker.id)?.keepLast(farewell.append.entries)\n    transport.farewell(frames)\n',
+      '    for (const { farewell } of frames) if (farewell.append !== null && sender) this.#runners.get(sender.id)?.keepLast(farewell.append.entries)\n    transport.farewell(frames)\n',
       'leave',
     ),
     runner(
@@ -73,7 +81,7 @@ const FAREWELLS: readonly Mutant[] = [
     farewell(
       "if (farewell.term < node.currentTerm || node.role.name === 'leader') return",
       "if (node.role.name === 'leader') return",
-      'hearFarewell',
+      'handleFarewell',
     ),
   ),
   mutant(
@@ -82,7 +90,7 @@ const FAREWELLS: readonly Mutant[] = [
     farewell(
       'if (leader === null || !farewell.nodes.some((leaver) => leaver.node === leader)) return',
       'if (leader === null) return',
-      'hearFarewell',
+      'handleFarewell',
     ),
   ),
   mutant(
@@ -91,28 +99,28 @@ const FAREWELLS: readonly Mutant[] = [
     farewell(
       " || node.role.name === 'leader') return\n  const leader = leaderOf(node)",
       ') return\n  const leader = leaderOf(node)',
-      'hearFarewell',
+      'handleFarewell',
     ),
   ),
   mutant(
     'all successors campaign at once',
     'ours',
-    farewell('if (place === 0) campaignNow', 'if (place >= 0) campaignNow', 'hearFarewell'),
+    farewell('if (place === 0) campaignNow', 'if (place >= 0) campaignNow', 'handleFarewell'),
   ),
   mutant(
     'successors take turns as on a fast network',
     'arXiv 2507.15154',
-    farewell('Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)', 'Math.max(place, 0) * SUCCESSOR_STEP_MS', 'successorWaits'),
+    farewell('Math.max(place, 0) * paced(node, SUCCESSOR_STEP_MS)', 'Math.max(place, 0) * SUCCESSOR_STEP_MS', 'successorDelay'),
   ),
   mutant(
     'no successor campaigns at once',
     'ours',
-    farewell("if (place === 0) campaignNow(turn, 'transfer')\n  else if", 'if', 'hearFarewell'),
+    farewell("if (place === 0) campaignNow(turn, 'transfer')\n  else if", 'if', 'handleFarewell'),
   ),
   mutant(
     'a node that was silent for long becomes a successor',
     'ours',
-    farewell(' && thereUntil(role, known) > heardSince', ' && thereUntil(role, known) > -heardSince * Infinity', 'successorsOf'),
+    farewell(' && aliveUntil(role, known) > heardSince', ' && aliveUntil(role, known) > -heardSince * Infinity', 'successorsOf'),
   ),
   mutant(
     'successors stand in any order',
@@ -152,29 +160,29 @@ const TRANSFERS: readonly Mutant[] = [
   mutant(
     'a node whose log is behind is told to lead',
     'openraft d000ee20 (#1805)',
-    transfer('if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return', 'if (asked) return', 'pursueTransfer'),
+    transfer('if (asked || role.progress.get(to)?.matchIndex !== node.log.lastIndex) return', 'if (asked) return', 'advanceTransfer'),
   ),
-  mutant('the chosen successor is told to lead again and again', 'ours', transfer('if (asked || role', 'if (role', 'pursueTransfer')),
+  mutant('the chosen successor is told to lead again and again', 'ours', transfer('if (asked || role', 'if (role', 'advanceTransfer')),
   mutant(
     'a transfer is never given up',
     'etcd 8b0d0e9',
-    transfer('if (moment.now >= until || !isVoter', 'if (until < 0 || !isVoter', 'pursueTransfer'),
+    transfer('if (moment.now >= until || !isVoter', 'if (until < 0 || !isVoter', 'advanceTransfer'),
   ),
   mutant(
     'a transfer continues to a node that is no longer a voter',
     'etcd 8b0d0e9',
-    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'pursueTransfer'),
+    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'advanceTransfer'),
   ),
   mutant(
     'a learner is told to lead',
     'thesis 3.10',
     transfer(' || !isVoter(configurationOf(node), to)) return\n', ') return\n', 'beginTransfer'),
-    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'pursueTransfer'),
+    transfer('if (moment.now >= until || !isVoter(configurationOf(node), to)) {', 'if (moment.now >= until) {', 'advanceTransfer'),
   ),
   mutant(
     'TimeoutNow carries the wrong term',
     'dragonboat 175f332',
-    transfer('term: node.currentTerm, from', 'term: node.currentTerm - 1, from', 'pursueTransfer'),
+    transfer('term: node.currentTerm, from', 'term: node.currentTerm - 1, from', 'advanceTransfer'),
   ),
   mutant(
     'proposals are taken during a transfer',

@@ -36,7 +36,7 @@ export const LISTS: readonly Mutant[] = [
   mutant(
     'the newest tombstone is forgotten first',
     'ours',
-    list('const [oldest] = this.#tombstones\n', 'const oldest = [...this.#tombstones].at(-1)\n', '#forgetOldest'),
+    list('const [oldest] = this.#tombstones\n', 'const oldest = [...this.#tombstones].at(-1)\n', '#evictOldestTombstone'),
   ),
   mutant('a restore is not counted', 'ours', list('this.#size += deleted ? -1 : 1', 'this.#size += deleted ? -1 : 0', '#setDeleted')),
   mutant(
@@ -66,11 +66,11 @@ export const LISTS: readonly Mutant[] = [
   mutant(
     'an edit that goes on with another forgets which text was there before both',
     'ours',
-    past('{ ...deed, was: this.#drop(begun).was }', '(this.#drop(begun), deed)', 'change'),
+    past('{ ...event, was: this.#drop(begun).was }', '(this.#drop(begun), event)', 'change'),
   ),
   mutant(
     'edits of two people within a minute are told as one',
     'ours',
-    past('sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null', 'n', '#begunBy'),
+    past('sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null', 'n', '#coalescedWith'),
   ),
 ]

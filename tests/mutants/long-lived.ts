@@ -10,9 +10,9 @@ export const LONG_LIVED: readonly Mutant[] = [
     'the time of an ack is kept as 32 bits',
     'ours',
     members(
-      'Math.max(known.ackedSentAt, known.since, asksSince)',
-      'Math.max(known.ackedSentAt | 0, known.since | 0, asksSince | 0)',
-      'lastHeard',
+      'Math.max(peer.ackedSentAt, peer.since, asksSince)',
+      'Math.max(peer.ackedSentAt | 0, peer.since | 0, asksSince | 0)',
+      'lastContact',
     ),
   ),
   mutant(
@@ -41,6 +41,6 @@ export const LONG_LIVED: readonly Mutant[] = [
   mutant(
     'a newcomer that reads of members before it takes itself for removed',
     'ours',
-    inFile('hostedNodes')('other !== main && (other === node.id || leads)', '(other === node.id || leads)', 'unneeded'),
+    inFile('hostedNodes')('other !== main && (other === node.id || leads)', '(other === node.id || leads)', 'removedNodes'),
   ),
 ]

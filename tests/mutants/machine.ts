@@ -35,7 +35,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'checksums that arrive in a long batch are compared although a snapshot replaced the state',
     'ours',
-    checksums('    this.#own = []\n    this.#owed = null', '    this.#own = []', 'clear'),
+    checksums('    this.#local = []\n    this.#deferred = null', '    this.#local = []', 'clear'),
   ),
   mutant(
     'only the beginning of a hash is compared',
@@ -45,7 +45,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'a checksum from before a snapshot is compared after it',
     'ours',
-    checksums('  clear(): void {\n    this.#own = []\n', '  clear(): void {\n'),
+    checksums('  clear(): void {\n    this.#local = []\n', '  clear(): void {\n'),
   ),
   mutant(
     'a leader notes a checksum again in every turn',
@@ -67,7 +67,11 @@ export const MACHINE: readonly Mutant[] = [
     'thesis 3.10',
     proposal("role.name === 'leader' && role.transfer === null) append", "role.name === 'leader') append", 'mark'),
   ),
-  mutant('a replica that differs goes on', 'ours', host('return this.#handleMismatch(replica.stop.index)', 'void runner.stop', '#changed')),
+  mutant(
+    'a replica that differs goes on',
+    'ours',
+    host('return this.#handleMismatch(replica.stop.index)', 'void runner.stop', '#afterStep'),
+  ),
   mutant(
     'the level is raised beyond what a learner can apply',
     'ours',
@@ -82,7 +86,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'the level is raised while a change is in flight',
     'ours',
-    marks('if (isChangeInFlight(node)) return null\n', 'void isChangeInFlight\n', '#raise'),
+    marks('if (isChangeInFlight(node)) return null\n', 'void isChangeInFlight\n', '#raiseLevel'),
   ),
   mutant('a node that cannot apply the current level campaigns', 'ours', node('if (node.abstains) return false\n', '', 'mayCampaign')),
   mutant(
@@ -90,8 +94,12 @@ export const MACHINE: readonly Mutant[] = [
     'ours',
     election("if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)\n}", '}', 'abstain'),
   ),
-  mutant('a learner of an old build is promoted', 'ours', members('learner.levels.max >= scene.level', 'scene.level > 0', 'couldVote')),
-  mutant('the older of two tabs decides what a node can apply', 'ours', autopilot('b.since - a.since', 'a.since - b.since', 'renew')),
+  mutant('a learner of an old build is promoted', 'ours', members('learner.levels.max >= cluster.level', 'cluster.level > 0', 'couldVote')),
+  mutant(
+    'the older of two tabs decides what a node can apply',
+    'ours',
+    autopilot('b.since - a.since', 'a.since - b.since', 'updateLevels'),
+  ),
   mutant(
     'a leader is told to step down in every turn',
     'ours',

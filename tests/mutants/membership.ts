@@ -16,10 +16,10 @@ const MECHANISM_ONE = membership(
 const PILOT_ONE = members(
   'const isHeldUp = isChangeInFlight(node)',
   'const isHeldUp = node.currentTerm < 0 && isChangeInFlight(node)',
-  'sceneOf',
+  'clusterStatus',
 )
 const MECHANISM_TERM = membership('    node.log.termAt(node.commitIndex) === node.currentTerm &&\n', '', 'isChangeAllowed')
-const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'sceneOf')
+const PILOT_TERM = members('  if (node.log.termAt(node.commitIndex) !== node.currentTerm) return null\n', '', 'clusterStatus')
 
 const MECHANISM: readonly Mutant[] = [
   mutant('a second change does not wait for the first, neither in the autopilot nor in the core', 'ours', MECHANISM_ONE),
@@ -49,7 +49,7 @@ const MECHANISM: readonly Mutant[] = [
     'a guest is made a voter',
     'ours',
     membership('member.votes && isMember(inForce, member.node)', 'isMember(inForce, member.node)', 'isChangeAllowed'),
-    members('return learner.votes && isFit && isAlone', 'return isFit && isAlone', 'couldVote'),
+    members('return learner.votes && supportsLevel && isAlone', 'return supportsLevel && isAlone', 'couldVote'),
   ),
   mutant(
     'a stranger is made a voter',
@@ -115,12 +115,12 @@ const MECHANISM: readonly Mutant[] = [
   mutant(
     'a removed node is told so for ever',
     'ours',
-    membership('moment.now >= departing.until', 'moment.now < departing.until && departing.until === -Infinity', 'letGoOfDeparted'),
+    membership('moment.now >= departing.until', 'moment.now < departing.until && departing.until === -Infinity', 'dropDeparted'),
   ),
   mutant(
     'a removed node is forgotten before it learns that it was removed',
     'ours',
-    replication('answer.commitIndex >= known.departing.index', 'answer.commitIndex >= 0', 'hearAppendReply'),
+    replication('answer.commitIndex >= known.departing.index', 'answer.commitIndex >= 0', 'handleAppendReply'),
   ),
   mutant(
     'a node that was added again is still treated as removed',
@@ -137,26 +137,30 @@ const MECHANISM: readonly Mutant[] = [
 const ANSWERED = 'if (answered.length < needed) return null'
 
 const GUARD: readonly Mutant[] = [
-  mutant('a change is made though too few answered', 'ours', members(ANSWERED, 'void needed', 'changeTo')),
+  mutant('a change is made though too few answered', 'ours', members(ANSWERED, 'void needed', 'committableChange')),
   mutant(
     'the node that a change is about counts for it',
     'ours',
     members(
       'const countsAbout = needed === before || next.voters.length === 2',
       'const countsAbout = needed >= before || next.voters.length === 2',
-      'changeTo',
+      'committableChange',
     ),
   ),
   mutant(
     'an ack from before the reason was known counts',
     'ours',
-    members('Math.max(reasonKnownAt, freshFrom(scene, known))', 'Math.min(reasonKnownAt, 0) + freshFrom(scene, known)', 'changeTo'),
+    members(
+      'Math.max(reasonKnownAt, freshFrom(cluster, peer))',
+      'Math.min(reasonKnownAt, 0) + freshFrom(cluster, peer)',
+      'committableChange',
+    ),
   ),
-  mutant('an old ack counts', 'ours', members('Math.max(reasonKnownAt, freshFrom(scene, known))', 'reasonKnownAt', 'changeTo')),
+  mutant('an old ack counts', 'ours', members('Math.max(reasonKnownAt, freshFrom(cluster, peer))', 'reasonKnownAt', 'committableChange')),
   mutant(
     'the second node of a cluster becomes a voter before it answered',
     'ours',
-    members('needed === before || next.voters.length === 2', 'needed === before', 'changeTo'),
+    members('needed === before || next.voters.length === 2', 'needed === before', 'committableChange'),
   ),
 ]
 

@@ -29,28 +29,32 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'agreed commands are not cleared away',
     'ours',
-    writer('if (this.#isInOutbox(session)) this.#tell(session)', 'if (!this.#isInOutbox(session)) this.#tell(session)', '#clear'),
+    writer(
+      'if (this.#isInOutbox(session)) this.#writeSettled(session)',
+      'if (!this.#isInOutbox(session)) this.#writeSettled(session)',
+      '#clear',
+    ),
   ),
   mutant(
     'more is cleared away than is agreed',
     'ours',
-    writer('outbox.settle(room, session, settled)', 'outbox.settle(room, session, settled + 1)', '#tell'),
+    writer('outbox.settle(room, session, settled)', 'outbox.settle(room, session, settled + 1)', '#writeSettled'),
   ),
-  mutant('a closing page does not keep the commands that are not agreed', 'ours', client('    this.#store.keep()\n', '', 'leave')),
+  mutant('a closing page does not keep the commands that are not agreed', 'ours', client('    this.#store.flush()\n', '', 'leave')),
   mutant(
     'commands that take long to be agreed are never kept',
     'ours',
-    writer('&& !this.#isKeeping) this.#keepIn(KEEP_MS)', '&& !this.#isKeeping) {}', 'put'),
+    writer('&& !this.#isWriting) this.#scheduleFlush(WRITE_DELAY_MS)', '&& !this.#isWriting) {}', 'put'),
   ),
   mutant(
     'commands that another page kept stay, if a number was filled that no page had to keep',
     'ours',
-    writer('    outbox.drop(room, session).catch', '    if (this.#kept.get(session) !== 0) outbox.drop(room, session).catch', 'drop'),
+    writer('    outbox.drop(room, session).catch', '    if (this.#written.get(session) !== 0) outbox.drop(room, session).catch', 'drop'),
   ),
   mutant(
     'the outbox is not told up to which number all is settled',
     'ours',
-    writer('for (const session of new Set(due.map((one) => one.session))) this.#tell(session)', '', 'keep'),
+    writer('for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)', '', 'flush'),
   ),
   mutant(
     'the locks of sessions that are brought to an end already are kept',
@@ -67,13 +71,13 @@ export const OUTBOX: readonly Mutant[] = [
   mutant(
     'a session that was dropped is settled all the same',
     'ours',
-    writer('for (const known of [this.#kept, this.#settled, this.#told]) known.delete(session)', '', 'drop'),
+    writer('for (const known of [this.#written, this.#settled, this.#settledWritten]) known.delete(session)', '', 'drop'),
   ),
   mutant('a command too long for any entry is taken', 'ours', client('if (bytes.length > LIMITS.entryBytes) return null\n', '', 'enqueue')),
   mutant(
     'an edit is given up where an older build leads',
     'ours',
-    proposals('this.#fill(line, seq, reworded ?? this.#skip)', 'this.#fill(line, seq)', '#reword'),
+    proposals('this.#fill(queue, seq, downgrade ?? this.#skip)', 'this.#fill(queue, seq)', '#downgradeAll'),
   ),
 ]
 
@@ -81,12 +85,12 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'a message from an older start of a node is believed',
     'ours',
-    routes('(incarnation < seen.incarnation || (incarnation', '(incarnation < 0 || (incarnation', '#isCopy'),
+    routes('(incarnation < seen.incarnation || (incarnation', '(incarnation < 0 || (incarnation', '#isClone'),
   ),
   mutant(
     'a copied profile is not told apart from its original',
     'ours',
-    routes(' || (incarnation === seen.incarnation && nonce !== seen.nonce)', '', '#isCopy'),
+    routes(' || (incarnation === seen.incarnation && nonce !== seen.nonce)', '', '#isClone'),
   ),
   mutant(
     'the nodes that this tab hosts itself are not compared',
@@ -97,12 +101,12 @@ export const COPIES: readonly Mutant[] = [
   mutant(
     'a copy that learns that it is one goes on',
     'ours',
-    host("if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })", '', '#refusedBy'),
+    host("if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })", '', '#handleRefusal'),
   ),
   mutant(
     'a hello that is still under way makes a tab count as a copy',
     'ours',
-    copies('if (this.#routes.copiesOf(tab).length === 0) return\n', '', '#suspect'),
+    copies('if (this.#routes.clonesOf(tab).length === 0) return\n', '', '#suspect'),
   ),
   mutant(
     'a node that went is still written to',

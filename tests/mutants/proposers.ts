@@ -19,7 +19,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'a refused command counts as sent',
     'ours',
-    proposals('for (const waiting of line.waiting.values()) if (waiting.seq >= from) waiting.sent = false', 'void from', 'refused'),
+    proposals('for (const waiting of queue.waiting.values()) if (waiting.seq >= from) waiting.sent = false', 'void from', 'refused'),
   ),
   mutant(
     'a gap is not filled from where it is',
@@ -30,31 +30,31 @@ export const PROPOSERS: readonly Mutant[] = [
     'a number that cannot be found is not filled',
     'ours',
     proposals(
-      'if (isMissing && expected > line.settled) this.#fill(line, expected)',
-      'if (isMissing && expected < 0) this.#fill(line, expected)',
+      'if (isMissing && expected > queue.settled) this.#fill(queue, expected)',
+      'if (isMissing && expected < 0) this.#fill(queue, expected)',
       'refused',
     ),
   ),
   mutant(
     'a gap is not filled with commands that no leader takes',
     'ours',
-    proposals("if (reason === 'invalid') this.#reword(line, seq)", '', 'refused'),
+    proposals("if (reason === 'invalid') this.#downgradeAll(queue, seq)", '', 'refused'),
   ),
   mutant(
     'a gap is filled although the leader that reports it is only behind',
     'ours',
-    proposals('if (isMissing && expected > line.settled)', 'if (isMissing)', 'refused'),
+    proposals('if (isMissing && expected > queue.settled)', 'if (isMissing)', 'refused'),
   ),
   mutant(
     'a leader that is busy is asked again at once',
     'ours',
-    proposals("if (reason === 'busy' || isAnswered)", 'if (isAnswered)', 'refused'),
+    proposals("if (reason === 'busy' || wasJustResent)", 'if (wasJustResent)', 'refused'),
   ),
   mutant(
     'a node that is not the leader is asked again at once',
     'ours',
     proposals(
-      "if (reason === 'not-leader' || (isMissing && expected <= line.settled))",
+      "if (reason === 'not-leader' || (isMissing && expected <= queue.settled))",
       "if (reason === 'not-leader' && isMissing && expected < 0)",
       'refused',
     ),
@@ -72,34 +72,34 @@ export const PROPOSERS: readonly Mutant[] = [
     'the newest command counts as known, whatever still waits before it',
     'thesis 6.3',
     proposals(
-      'line.waiting.size === 0 ? Math.max(line.settled, seq) : firstOf(line) - 1',
-      'line.waiting.size === 0 ? Math.max(line.settled, seq) : Math.max(seq, firstOf(line) - 1)',
-      '#agreed',
+      'queue.waiting.size === 0 ? Math.max(queue.settled, seq) : firstSeq(queue) - 1',
+      'queue.waiting.size === 0 ? Math.max(queue.settled, seq) : Math.max(seq, firstSeq(queue) - 1)',
+      '#markAgreed',
     ),
   ),
   mutant(
     'a header claims one more than is known',
     'thesis 6.3',
     proposals(
-      'const settled = Math.min(line.settled, line.unconfirmedFrom - 1)',
-      'const settled = Math.min(line.settled + 1, seq - 1)',
+      'const settled = Math.min(queue.settled, queue.unconfirmedFrom - 1)',
+      'const settled = Math.min(queue.settled + 1, seq - 1)',
       'due',
     ),
   ),
   mutant(
     'new commands do not wait for those of an older session',
     'ours',
-    proposals('const lines = this.#older.length > 0 ? this.#older : [this.#own]', 'const lines = [...this.#older, this.#own]', 'due'),
+    proposals('const queues = this.#older.length > 0 ? this.#older : [this.#own]', 'const queues = [...this.#older, this.#own]', 'due'),
   ),
   mutant(
     'commands taken over from another session are never settled',
     'ours',
-    proposals('this.#older.splice(this.#older.indexOf(line), 1)', 'void this.#older', '#agreed'),
+    proposals('this.#older.splice(this.#older.indexOf(queue), 1)', 'void this.#older', '#markAgreed'),
   ),
   mutant(
     'commands that an older session had applied are sent again as new ones',
     'ours',
-    proposals('if (seq > appliedUpTo) line.waiting.set', 'if (seq > 0) line.waiting.set', 'takeOver'),
+    proposals('if (seq > appliedUpTo) queue.waiting.set', 'if (seq > 0) queue.waiting.set', 'takeOver'),
   ),
   mutant(
     'an edit goes out before the item that it changes is here',
@@ -109,7 +109,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'a guest confirms refusals that others will look for',
     'ours',
-    proposals('line.unconfirmedFrom = Math.min(line.unconfirmedFrom, seq)', 'void seq', 'keepResult'),
+    proposals('queue.unconfirmedFrom = Math.min(queue.unconfirmedFrom, seq)', 'void seq', 'keepResult'),
   ),
   mutant('an edit is not kept until it is agreed', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue')),
   mutant(
@@ -121,14 +121,14 @@ export const PROPOSERS: readonly Mutant[] = [
     'a result is reported for any number',
     'ours',
     proposals(
-      'const waiting = line?.waiting.get(seq)',
-      'const waiting = line?.waiting.get(seq) ?? line?.waiting.values().next().value',
-      '#agreed',
+      'const waiting = queue?.waiting.get(seq)',
+      'const waiting = queue?.waiting.get(seq) ?? queue?.waiting.values().next().value',
+      '#markAgreed',
     ),
   ),
   mutant(
     'a surplus node applies to the list too',
     'ours',
-    host('isMain && this.#applying.apply(entries)', 'this.#applying.apply(entries)', 'add'),
+    host('isMain && this.#applier.apply(entries)', 'this.#applier.apply(entries)', 'add'),
   ),
 ]

@@ -57,7 +57,7 @@ export const READS: readonly Mutant[] = [
     core(
       'else node.role = { ...role, reads: { ...role.reads, gathering: [...gathering, read] } }',
       'else if (round !== null) node.role = { ...role, reads: { ...role.reads, round: { ...round, reads: [...round.reads, read] } } }\n  else node.role = { ...role, reads: { ...role.reads, gathering: [...gathering, read] } }',
-      'gather',
+      'enqueueRead',
     ),
   ),
   mutant(
@@ -72,7 +72,7 @@ export const READS: readonly Mutant[] = [
     core(
       "else send(turn, { type: 'ReadIndex', to: leader, term: node.currentTerm, id, from: node.id })",
       'else node.confirmedReads = [...node.confirmedReads, { id, index: node.commitIndex }]',
-      'askToRead',
+      'requestRead',
     ),
   ),
   mutant(
@@ -84,7 +84,7 @@ export const READS: readonly Mutant[] = [
   mutant(
     'a later start asks under the numbers of an earlier one',
     'thesis 6.4',
-    host('asker.incarnation * IDS_PER_START + ++this.#asked', '++this.#asked', 'ask'),
+    host('reader.incarnation * IDS_PER_START + ++this.#requestCount', '++this.#requestCount', 'ask'),
     host('const IDS_PER_START = 2 ** 28\n', ''),
   ),
   mutant('a read that got lost is not asked again', 'thesis 6.4', host(' || now >= this.#sentAt + TIMES.resend', '', 'ask')),
@@ -96,6 +96,6 @@ export const READS: readonly Mutant[] = [
   mutant(
     'a machine that applies no more answers reads',
     'ours',
-    host('if (index > this.#lastApplied()) continue', 'if (index < 0) this.#lastApplied()', 'hear'),
+    host('if (index > this.#lastApplied()) continue', 'if (index < 0) this.#lastApplied()', 'handleOutput'),
   ),
 ]

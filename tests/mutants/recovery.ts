@@ -12,12 +12,12 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'of two clusters of a list the newer one wins',
     'ours',
-    inFile('newClusters')('(isMinority ? step : -step)', '(isMinority ? -step : -step)', 'nextCluster'),
+    inFile('newClusters')('(isMinority ? step : -step)', '(isMinority ? -step : -step)', 'nextClusterId'),
   ),
   mutant(
     'what two clusters both changed is as whoever comes back had it',
     'ours',
-    inFile('unseen')("=== 'no' ? 'new' : 'conflict'", "=== 'no' ? 'new' : 'old'", '#judge'),
+    inFile('unseen')("=== 'no' ? 'new' : 'conflict'", "=== 'no' ? 'new' : 'old'", '#pickWinner'),
   ),
   mutant(
     'a command that was refused on one side counts as seen there',
@@ -27,22 +27,22 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'the conflicts that a guest finds count as seen',
     'ours',
-    inFile('unionOf')('if (seqs.length === 0) return row', 'if (seqs.length >= 0) return row', 'refusing'),
+    inFile('unionOf')('if (seqs.length === 0) return row', 'if (seqs.length >= 0) return row', 'withRefusals'),
   ),
   mutant(
     'a new leader refuses what it does not know yet',
     'ours',
-    inFile('gate')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#judge'),
+    inFile('gate')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#check'),
   ),
   mutant(
     'a leader whose tab becomes hidden goes on leading',
     'ours',
-    autopilot('(!isSeen(own) || editor', '(isSeen(own) && editor', 'isInHand'),
+    autopilot('(!isSeen(own) || editor', '(isSeen(own) && editor', 'isOnDeviceInUse'),
   ),
   mutant(
     'the tab in which somebody edits becomes leader, however many machines there are',
     'ours',
-    autopilot('.size !== 2) return false', '.size < 2) return false', 'isInHand'),
+    autopilot('.size !== 2) return false', '.size < 2) return false', 'isOnDeviceInUse'),
   ),
   mutant(
     'the nodes of older configurations that may still be in force are not sought',
@@ -56,42 +56,42 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'a silent one of two voters is never removed',
     'ours',
-    autopilot('if (silence < patience) continue', 'if (silence < patience || inForce.voters.length === 2) continue', 'removeSilent'),
+    autopilot('if (silence < timeout) continue', 'if (silence < timeout || inForce.voters.length === 2) continue', 'removeSilent'),
   ),
   mutant(
     'a leader that slept takes the others for silent',
     'ours',
-    members('Math.max(known.ackedSentAt, known.since, asksSince)', 'Math.max(known.ackedSentAt, known.since, 0 * asksSince)', 'lastHeard'),
+    members('Math.max(peer.ackedSentAt, peer.since, asksSince)', 'Math.max(peer.ackedSentAt, peer.since, 0 * asksSince)', 'lastContact'),
   ),
   mutant(
     'with two voters, neither goes on alone while the addition of the other is not committed',
     'ours',
-    members('(isHeldUp && !isInEveryMajority(node))', 'isHeldUp', 'sceneOf'),
+    members('(isHeldUp && !isInEveryMajority(node))', 'isHeldUp', 'clusterStatus'),
   ),
   mutant(
     'a voter is removed while a change is in flight, though others could go on without the leader',
     'ours',
     membership('isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)', 'isChangeAllowed'),
-    members('(isHeldUp && !isInEveryMajority(node))', '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)', 'sceneOf'),
+    members('(isHeldUp && !isInEveryMajority(node))', '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)', 'clusterStatus'),
   ),
   mutant(
     'a machine keeps all its votes beside others',
     'ours',
-    autopilot('promote(scene) ?? demote(scene)', 'promote(scene)', 'autopilot'),
+    autopilot('promote(cluster) ?? demote(cluster)', 'promote(cluster)', 'autopilot'),
   ),
   mutant(
     'a machine gets a second vote beside others',
     'ours',
-    autopilot('couldVote(scene, learner) && !isSecond(scene, learner)', 'couldVote(scene, learner)', 'isStandBy'),
+    autopilot('couldVote(cluster, learner) && !isSecondOnMachine(cluster, learner)', 'couldVote(cluster, learner)', 'isPromotable'),
   ),
   mutant(
     'the leader gives its vote to another tab of its machine',
     'ours',
-    autopilot('!scene.isShared || member === scene.node.id', '!scene.isShared', 'isSecond'),
+    autopilot('!cluster.isShared || member === cluster.node.id', '!cluster.isShared', 'isSecondOnMachine'),
   ),
   mutant(
     'the replacement of a second voter is added after that voter is removed',
     'ours',
-    autopilot('isSilent(scene, voter) || isSecond(scene, voter)', 'isSilent(scene, voter)', 'mayGo'),
+    autopilot('isSilent(cluster, voter) || isSecondOnMachine(cluster, voter)', 'isSilent(cluster, voter)', 'mayGo'),
   ),
 ]

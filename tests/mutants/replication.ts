@@ -27,7 +27,7 @@ const FOLLOWERS: readonly Mutant[] = [
     replication(
       'if (!isCovered && node.log.termAt(append.prevLogIndex) !== append.prevLogTerm)',
       'if (node.log.termAt(append.prevLogIndex) === null)',
-      'answerAppend',
+      'handleAppendEntries',
     ),
   ),
   mutant(
@@ -36,23 +36,23 @@ const FOLLOWERS: readonly Mutant[] = [
     replication(
       'if (!isCovered && node.log.termAt(append.prevLogIndex) !== append.prevLogTerm)',
       'if (append.prevLogIndex > node.log.lastIndex)',
-      'answerAppend',
+      'handleAppendEntries',
     ),
     replication(
       'acknowledge(turn, append, matchIndex)',
       'acknowledge(turn, append, Math.min(matchIndex, node.log.lastIndex))',
-      'answerAppend',
+      'handleAppendEntries',
     ),
   ),
   mutant(
     'entries that the message does not cover are committed',
     'NuRaft 5214005',
-    replication('Math.min(append.leaderCommit, matchIndex)', 'Math.min(append.leaderCommit, node.log.lastIndex)', 'answerAppend'),
+    replication('Math.min(append.leaderCommit, matchIndex)', 'Math.min(append.leaderCommit, node.log.lastIndex)', 'handleAppendEntries'),
   ),
   mutant(
     "a follower takes over the leader's commit index, even beyond its matching entries",
     'NuRaft 5214005',
-    replication('Math.min(append.leaderCommit, matchIndex)', 'append.leaderCommit', 'answerAppend'),
+    replication('Math.min(append.leaderCommit, matchIndex)', 'append.leaderCommit', 'handleAppendEntries'),
   ),
   mutant(
     'the commit index follows the message, down too',
@@ -60,7 +60,7 @@ const FOLLOWERS: readonly Mutant[] = [
     replication(
       'node.commitIndex = Math.max(node.commitIndex, Math.min(append.leaderCommit, matchIndex))',
       'node.commitIndex = Math.min(append.leaderCommit, matchIndex)',
-      'answerAppend',
+      'handleAppendEntries',
     ),
   ),
   mutant(
@@ -80,12 +80,12 @@ const FOLLOWERS: readonly Mutant[] = [
   mutant(
     'a follower acknowledges its whole log, not only what the message covers',
     'NuRaft 5214005',
-    replication('acknowledge(turn, append, matchIndex)', 'acknowledge(turn, append, node.log.lastIndex)', 'answerAppend'),
+    replication('acknowledge(turn, append, matchIndex)', 'acknowledge(turn, append, node.log.lastIndex)', 'handleAppendEntries'),
   ),
   mutant(
     'AppendEntries of an older term are taken',
     'ours',
-    replication('if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))', '', 'answerAppend'),
+    replication('if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))', '', 'handleAppendEntries'),
   ),
   mutant(
     'AppendEntries of an older term are not answered',
@@ -93,13 +93,13 @@ const FOLLOWERS: readonly Mutant[] = [
     replication(
       'if (append.term < node.currentTerm) return respond(turn, append, refusal(node, append))',
       'if (append.term < node.currentTerm) return',
-      'answerAppend',
+      'handleAppendEntries',
     ),
   ),
   mutant(
     'a message that contradicts committed entries is believed',
     'ours',
-    replication('contradicts(node, entry)', 'contradicts(node, { ...entry, index: Infinity })', 'answerAppend'),
+    replication('contradicts(node, entry)', 'contradicts(node, { ...entry, index: Infinity })', 'handleAppendEntries'),
   ),
   mutant(
     'a refusal tells nothing of where to look (5.3)',
@@ -144,7 +144,7 @@ const LEADERS: readonly Mutant[] = [
     replication(
       "if (role.name !== 'leader' || answer.term < node.currentTerm) return",
       "if (role.name !== 'leader') return",
-      'hearAppendReply',
+      'handleAppendReply',
     ),
   ),
   mutant(
@@ -255,8 +255,8 @@ const LEADERS: readonly Mutant[] = [
     'a silent member is sent as much as before',
     'ours',
     replication(
-      "const isSilent = known.state === 'stream' && !isHeard(node, node.role, known, now)",
-      "const isSilent = known.state === 'stream' && !isHeard(node, node.role, known, -Infinity)",
+      "const isSilent = known.state === 'stream' && !isResponsive(node, node.role, known, now)",
+      "const isSilent = known.state === 'stream' && !isResponsive(node, node.role, known, -Infinity)",
       'heartbeatIfDue',
     ),
   ),
@@ -266,7 +266,7 @@ const LEADERS: readonly Mutant[] = [
     replication(
       'if (known === undefined || (answer.result.success && answer.result.matchIndex > node.log.lastIndex)) return',
       'if (known === undefined) return',
-      'hearAppendReply',
+      'handleAppendReply',
     ),
   ),
   mutant(
@@ -281,7 +281,7 @@ const LEADERS: readonly Mutant[] = [
   mutant(
     'an ack counts as new as its arrival, not as the message that it answers',
     'ours',
-    replication('ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt)', 'ackedSentAt: turn.moment.now', 'hearAppendReply'),
+    replication('ackedSentAt: Math.max(known.ackedSentAt, answer.sentAt)', 'ackedSentAt: turn.moment.now', 'handleAppendReply'),
   ),
 ]
 

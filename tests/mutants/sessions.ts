@@ -14,7 +14,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'an unknown session always begins anew',
     'thesis 6.3',
-    sessions('if (isFromAhead || this.isExpired(session))', 'if (isFromAhead)', 'turn'),
+    sessions('if (isFromFuture || this.isExpired(session))', 'if (isFromFuture)', 'classify'),
   ),
   mutant(
     'sessions expire by the clock of each tab',
@@ -51,15 +51,19 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'a session that began just when the last forgotten one was used counts as newer',
     'ours',
-    sessions('birthOf(session) <= this.#forgottenAt', 'birthOf(session) < this.#forgottenAt', 'isExpired'),
+    sessions('sessionCreatedAt(session) <= this.#forgottenAt', 'sessionCreatedAt(session) < this.#forgottenAt', 'isExpired'),
   ),
-  mutant('a session may be born in the future', 'ours', sessions('birthOf(session) > time', 'birthOf(session) > time + Infinity', 'turn')),
+  mutant(
+    'a session may be born in the future',
+    'ours',
+    sessions('sessionCreatedAt(session) > time', 'sessionCreatedAt(session) > time + Infinity', 'classify'),
+  ),
   mutant(
     'an expired command is given again under a new session',
     'thesis 6.3',
     proposals(
       'this.applied(waiting.session, waiting.seq, machine.decide(waiting), now)\n',
-      '{\n      this.#agreed(waiting.session, waiting.seq, now)\n      if (this.isOwn(waiting.session)) this.#own = lineOf(sessionName(machine.time, ownerOf(waiting.session)))\n      void this.submit(waiting.bytes, waiting.since)\n    }\n',
+      '{\n      this.#markAgreed(waiting.session, waiting.seq, now)\n      if (this.isOwn(waiting.session)) this.#own = newQueue(sessionName(machine.time, ownerOf(waiting.session)))\n      void this.submit(waiting.bytes, waiting.since)\n    }\n',
       'expire',
     ),
   ),
@@ -85,7 +89,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'a page begins its session anew under the same name',
     'ours',
-    proposals('if (birthOf(next) <= birthOf(session)) return\n', '', 'expire'),
+    proposals('if (sessionCreatedAt(next) <= sessionCreatedAt(session)) return\n', '', 'expire'),
   ),
   mutant(
     "commands of a page's old session stay in the outbox",
@@ -95,7 +99,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'the leader appends commands of an expired session',
     'ours',
-    gate("if (this.#replica.isExpired(session)) return 'known'\n", '', '#judge'),
+    gate("if (this.#replica.isExpired(session)) return 'known'\n", '', '#check'),
   ),
   mutant(
     'after a snapshot, expired sessions are not noticed',
@@ -123,7 +127,7 @@ export const SESSIONS: readonly Mutant[] = [
   mutant(
     'an expired command that the list shows is said to be unknown',
     'ours',
-    trace("slot === null || (command.type !== 'add' &&", "slot !== null || (command.type !== 'add' &&", 'traceOf'),
+    trace("slot === null || (command.type !== 'add' &&", "slot !== null || (command.type !== 'add' &&", 'inferResult'),
   ),
   mutant(
     'an expired command counts as applied though somebody else did the same',
@@ -131,7 +135,7 @@ export const SESSIONS: readonly Mutant[] = [
     trace(
       "(command.type !== 'add' && slot.setBy[COMMANDS[command.type].sets] !== id)",
       "(command.type !== 'add' && slot.setBy[COMMANDS[command.type].sets] === '')",
-      'traceOf',
+      'inferResult',
     ),
   ),
 ]

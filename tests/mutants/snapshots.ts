@@ -26,14 +26,14 @@ const TAKING: readonly Mutant[] = [
   mutant(
     'a new snapshot is not saved',
     '§7',
-    saves('snapshot === null || snapshot === issued.snapshot ? null : {', 'snapshot === null || log !== null ? null : {', 'saveOwed'),
+    saves('snapshot === null || snapshot === issued.snapshot ? null : {', 'snapshot === null || log !== null ? null : {', 'issueSave'),
   ),
   mutant(
     'with a snapshot, only the new part of the log is saved',
     'ours',
-    saves('compaction === null ? differs : log.base.index + 1', 'differs', 'saveOwed'),
+    saves('compaction === null ? differs : log.base.index + 1', 'differs', 'issueSave'),
   ),
-  mutant('no tail is kept beside a snapshot', 'ours', snapshot('index - settings.logTail, ...needed', 'index', 'lastToGo')),
+  mutant('no tail is kept beside a snapshot', 'ours', snapshot('index - settings.logTail, ...needed', 'index', 'compactionIndex')),
 ]
 
 const SENDING: readonly Mutant[] = [
@@ -51,7 +51,7 @@ const SENDING: readonly Mutant[] = [
     'a lost chunk of a snapshot is never sent again',
     'ours',
     snapshot(
-      'if (moment.now - sending.sentAt >= Math.max(ASK_AGAIN_MS, silentAfter(node, known))) install(turn, to, sending, 0)',
+      'if (moment.now - sending.sentAt >= Math.max(CHUNK_RETRY_MS, silentAfter(node, known))) install(turn, to, sending, 0)',
       '',
       'sendChunk',
     ),
@@ -67,7 +67,7 @@ const SENDING: readonly Mutant[] = [
     snapshot(
       'offset: answer.offset, isOut: false',
       'offset: sending.offset + (answer.offset > sending.offset ? answer.offset - sending.offset : 0), isOut: false',
-      'hearInstallReply',
+      'handleInstallReply',
     ),
     snapshot(
       'return install(turn, to, begin(node.snapshot!), 0)',
@@ -77,15 +77,15 @@ const SENDING: readonly Mutant[] = [
     snapshot(
       'const isSame = known !== null && known.index === index',
       'const isSame = known !== null && offset > 0 && known.index === index',
-      'gather',
+      'addChunk',
     ),
   ),
   mutant(
     'a silent member is sent chunks of a snapshot',
     'ours',
     snapshot(
-      'if (!isHeard(node, node.role as Leader, known, moment.now)) {',
-      'if (!isHeard(node, node.role as Leader, known, -Infinity)) {',
+      'if (!isResponsive(node, node.role as Leader, known, moment.now)) {',
+      'if (!isResponsive(node, node.role as Leader, known, -Infinity)) {',
       'sendChunk',
     ),
   ),
@@ -115,12 +115,12 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'a snapshot is installed without its hash',
     'ours',
-    snapshot('if (hashOf(bytes) !== chunk.hash) return reply(turn, chunk, 0)\n', '', 'answerInstall'),
+    snapshot('if (hashOf(bytes) !== chunk.hash) return reply(turn, chunk, 0)\n', '', 'handleInstallSnapshot'),
   ),
   mutant(
     'a snapshot is acknowledged before it is saved',
     'jraft 9f6f5dc2 (#1243, result of persist ignored)',
-    snapshot(ACK, SAID_AT_ONCE, 'answerInstall'),
+    snapshot(ACK, SAID_AT_ONCE, 'handleInstallSnapshot'),
   ),
   mutant(
     'entries that were durable before a snapshot count for the log after it',
@@ -138,13 +138,13 @@ const INSTALLING: readonly Mutant[] = [
     snapshot(
       'known !== null && known.index === index && known.term === term && known.hash === hash && known.size === size',
       'known !== null && known.size >= 0',
-      'gather',
+      'addChunk',
     ),
   ),
   mutant(
     'a late chunk of an older snapshot throws away the newer',
     'NuRaft 9de4522; Figure 13, 5',
-    snapshot('if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null\n', '', 'gather'),
+    snapshot('if (!isSame && known !== null && known.inTerm === inTerm && index < known.index) return null\n', '', 'addChunk'),
   ),
   mutant('entries that a snapshot covers are applied again', '§7', snapshot('  node.handedOut = snapshot.index\n', '', 'replaceLog')),
   mutant('an installed snapshot does not reach the state machine', '§7', snapshot('  turn.restore = snapshot\n', '', 'replaceLog')),
@@ -156,7 +156,7 @@ const INSTALLING: readonly Mutant[] = [
   mutant(
     'AppendEntries that begin before the end of a snapshot are refused',
     '§7',
-    replication('if (!isCovered && node.log.termAt(append', 'if (node.log.termAt(append', 'answerAppend'),
+    replication('if (!isCovered && node.log.termAt(append', 'if (node.log.termAt(append', 'handleAppendEntries'),
   ),
 ]
 
@@ -188,24 +188,32 @@ const STORED: readonly Mutant[] = [
   mutant(
     'journal records from before a snapshot are read',
     'ours',
-    replay('found.findLastIndex(({ bytes }) => saysCompacted(bytes))', 'found.findIndex(({ bytes }) => saysCompacted(bytes))', 'replay'),
+    replay(
+      'stored.findLastIndex(({ bytes }) => looksCompacted(bytes))',
+      'stored.findIndex(({ bytes }) => looksCompacted(bytes))',
+      'replay',
+    ),
   ),
   mutant(
     'a stored snapshot is read without its hash',
     'ours',
-    replay("  if (hashOf(bytes) !== record.hash) return 'a snapshot of another hash'\n", '', 'fill'),
+    replay("  if (hashOf(bytes) !== record.hash) return 'a snapshot of another hash'\n", '', 'addChunk'),
   ),
   mutant(
     'a stored snapshot may lack its last pieces',
     'ours',
-    replay('return installing !== null && compaction === null', 'return installing !== null && compaction === undefined', 'isFilling'),
+    replay(
+      'return installing !== null && compaction === null',
+      'return installing !== null && compaction === undefined',
+      'isSnapshotIncomplete',
+    ),
   ),
   mutant(
     'a stored snapshot loses the entries after it',
     'ours',
-    rewrite('return [first, ...pieces]', 'state = { ...state, entries: [] }\n  return [first, ...pieces]', 'beginWith'),
-    rewrite('const lastIndex = base.index + state.entries.length', 'const lastIndex = snapshot.index', 'beginWith'),
-    rewrite('return [...begun, ...saves].map', 'return [...begun, ...(state.compaction === null ? saves : [])].map', 'rewrite'),
+    rewrite('return [first, ...pieces]', 'state = { ...state, entries: [] }\n  return [first, ...pieces]', 'snapshotRecords'),
+    rewrite('const lastIndex = base.index + state.entries.length', 'const lastIndex = snapshot.index', 'snapshotRecords'),
+    rewrite('return [...head, ...saves].map', 'return [...head, ...(state.compaction === null ? saves : [])].map', 'rewrite'),
   ),
   mutant(
     'a journal is read with the commit index before its snapshot',

@@ -14,17 +14,21 @@ export const LENDING: readonly Mutant[] = [
   mutant(
     'a node that is lent a copy stays in its old term',
     'ours',
-    snapshot('Math.max(node.currentTerm, snapshot.term)', 'node.currentTerm', 'takeLent'),
+    snapshot('Math.max(node.currentTerm, snapshot.term)', 'node.currentTerm', 'installTransferred'),
   ),
   mutant(
     'an older copy replaces a newer one',
     'ours',
-    snapshot('if (!hasEndOf(node, snapshot)) replaceLog', 'if (node.log.termAt(snapshot.index) !== snapshot.term) replaceLog', 'takeLent'),
+    snapshot(
+      'if (!hasEndOf(node, snapshot)) replaceLog',
+      'if (node.log.termAt(snapshot.index) !== snapshot.term) replaceLog',
+      'installTransferred',
+    ),
   ),
   mutant(
     'a member takes over what it is lent',
     'ours',
-    snapshot('leaderOf(node) !== null || isMember(configurationOf(node), node.id)', 'leaderOf(node) !== null', 'takeLent'),
+    snapshot('leaderOf(node) !== null || isMember(configurationOf(node), node.id)', 'leaderOf(node) !== null', 'installTransferred'),
   ),
   mutant(
     'a copy at second hand counts as that of a member',

@@ -28,28 +28,28 @@ export const STATUS: readonly Mutant[] = [
   mutant(
     'the bytes of unreadable frames are not counted',
     'ours',
-    host('    this.traffic.hear(bytes)\n', '    if (frameKind(bytes) !== null) this.traffic.hear(bytes)\n', '#receive'),
+    host('    this.traffic.countReceived(bytes)\n', '    if (frameKind(bytes) !== null) this.traffic.countReceived(bytes)\n', '#receive'),
   ),
-  mutant('heartbeats count as messages with entries', 'ours', traffic(' || message.entries.length === 0', '', '#weigh')),
+  mutant('heartbeats count as messages with entries', 'ours', traffic(' || message.entries.length === 0', '', '#countEntries')),
   mutant(
     'an election counts once for every term that it took',
     'ours',
-    elections('this.#count++', 'this.#count += after.currentTerm - before.currentTerm', 'look'),
+    elections('this.#count++', 'this.#count += after.currentTerm - before.currentTerm', 'update'),
   ),
   mutant(
     'a leader that is heard again counts as elected',
     'ours',
-    elections('after.currentTerm > last.term', 'after.currentTerm >= last.term', 'look'),
+    elections('after.currentTerm > last.term', 'after.currentTerm >= last.term', 'update'),
   ),
   mutant(
     'an election begins with the last turn that knew the leader',
     'ours',
-    elections("after.role.name === 'follower' ? after.role.heardAt : now", 'now', 'look'),
+    elections("after.role.name === 'follower' ? after.role.heardAt : now", 'now', 'update'),
   ),
   mutant(
     'elections of every node of the tab are counted',
     'ours',
-    host('if (isMain) this.elections.look', 'this.elections.look', '#changed'),
+    host('if (isMain) this.elections.update', 'this.elections.update', '#afterStep'),
   ),
   mutant(
     'messages that waited for a save are not reported when they leave',

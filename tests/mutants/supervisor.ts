@@ -93,12 +93,12 @@ const ORPHANS: readonly Mutant[] = [
   mutant(
     'a tab looks for missing nodes only once',
     'ours',
-    shortage('    this.#since = now\n    this.#looks++', '    this.#since = Infinity\n    this.#looks++', 'isDue'),
+    shortage('    this.#since = now\n    this.#attempts++', '    this.#since = Infinity\n    this.#attempts++', 'isDue'),
   ),
   mutant(
     'a tab that leaves gets no time to come back',
     'ours',
-    shortage('Math.min(now - this.#since, quiet) < patience', 'Math.min(now - this.#since, Math.max(quiet, patience)) < patience', 'isDue'),
+    shortage('Math.min(now - this.#since, quiet) < delay', 'Math.min(now - this.#since, Math.max(quiet, delay)) < delay', 'isDue'),
   ),
 ]
 
@@ -108,7 +108,7 @@ const LOCKS: readonly Mutant[] = [
     'ours',
     orphans(
       'if (!(await this.#held.take(nodeLock(node), 0))) {',
-      'if (!(await this.#held.take(nodeLock(node), 0)) && patience < 0) {',
+      'if (!(await this.#held.take(nodeLock(node), 0)) && timeout < 0) {',
       '#open',
     ),
   ),
@@ -121,8 +121,8 @@ const LOCKS: readonly Mutant[] = [
     'a duplicated tab waits for the node of the first',
     'ours',
     orphans(
-      'if (patience === 0 || locks === null || (await locks.ask(node))) return NONE',
-      'if (patience === 0 || locks === null) return NONE',
+      'if (timeout === 0 || locks === null || (await locks.ask(node))) return NONE',
+      'if (timeout === 0 || locks === null) return NONE',
       '#open',
     ),
   ),
@@ -134,14 +134,14 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'the lock of a node that stopped is kept',
     'ours',
-    client('    this.#held.release(nodeLock(node))\n    this.#answer()', '    this.#answer()', '#stopped'),
+    client('    this.#held.release(nodeLock(node))\n    this.#updateAnswers()', '    this.#updateAnswers()', '#handleStopped'),
   ),
   mutant(
     'a lock that is granted after the farewell is kept',
     'ours',
-    held('if (this.#isOver) lock.release()\n    else this', 'this', 'take'),
+    held('if (this.#isClosed) lock.release()\n    else this', 'this', 'take'),
   ),
-  mutant('a node that is opened after the farewell runs', 'ours', client('      return alive.journal.close()\n', '', '#host')),
+  mutant('a node that is opened after the farewell runs', 'ours', client('      return alive.journal.close()\n', '', '#hostNode')),
   mutant(
     'a damaged journal is replaced by a new node',
     '@usex/raft',
@@ -160,17 +160,17 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a disk that does not answer is passed over',
     '@usex/raft',
-    orphans("return { alive: [], trouble: { why: 'storage', error } }", 'return NONE', '#open'),
+    orphans("return { nodes: [], failure: { why: 'storage', error } }", 'return NONE', '#open'),
   ),
   mutant(
     'a node that lost its storage joins under its old id',
     'Vanlightly/raft-tlaplus; @usex/raft',
-    newNodes('const node = randomId()', 'const node = options.remembered.get(room) ?? randomId()', 'mintMember'),
+    newNodes('const node = randomId()', 'const node = options.remembered.get(room) ?? randomId()', 'createJoiningNode'),
   ),
   mutant(
     'a copied node is taken again at the next start',
     'ours',
-    client("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#stopped'),
+    client("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#handleStopped'),
   ),
   mutant(
     'a tab does not answer for the nodes it hosts',
@@ -191,7 +191,7 @@ const LOCKS: readonly Mutant[] = [
     'ours',
     client('if (late > SLEPT_MS - TICK_MS) this.host.suspended()', 'if (late > SLEPT_MS * Infinity) this.host.suspended()', '#tick'),
   ),
-  mutant('the newest log is not remembered', 'ours', client('    this.#notes.look(now)\n', '', '#tick')),
+  mutant('the newest log is not remembered', 'ours', client('    this.#registryWriter.tick(now)\n', '', '#tick')),
 ]
 
 export const LIFE: readonly Mutant[] = [...ORPHANS, ...LOCKS, ...OUTBOX, ...COPIES]

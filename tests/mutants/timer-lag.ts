@@ -14,22 +14,22 @@ export const PUNCTUALITY: readonly Mutant[] = [
   mutant(
     'a late leader hands over to a node that it does not hear',
     'ours',
-    autopilot('!isLate(voter) && isLive(scene, voter) &&', '!isLate(voter) &&', 'couldLead'),
+    autopilot('!isLate(voter) && isLive(cluster, voter) &&', '!isLate(voter) &&', 'couldLead'),
   ),
   mutant(
     'a late leader hands over to a node that lacks committed entries',
     'ours',
     autopilot('?.matchIndex ?? 0) >= node.commitIndex', '?.matchIndex ?? 0) >= 0', 'couldLead'),
   ),
-  mutant('a late leader hands over to an older build than the list', 'ours', autopilot(' && levels.max >= scene.level', '', 'couldLead')),
+  mutant('a late leader hands over to an older build than the list', 'ours', autopilot(' && levels.max >= cluster.level', '', 'couldLead')),
   mutant('a late leader hands over to the farthest', 'ours', autopilot('a.distance - b.distance', 'b.distance - a.distance', 'handOver')),
   mutant(
     'a late leader hands over again and again',
     'ours',
-    pilot('now - this.#handedOverAt < rest', 'now === this.#handedOverAt && rest > 0', '#handOver'),
+    pilot('now - this.#handedOverAt < minInterval', 'now === this.#handedOverAt && minInterval > 0', '#throttleTransfer'),
   ),
-  mutant('one stall makes a tab late', 'ours', punctuality('late > SAMPLES / 2', 'late > 0', '#note')),
-  mutant('a tab is never late', 'ours', punctuality('late > SAMPLES / 2', 'late > SAMPLES', '#note')),
+  mutant('one stall makes a tab late', 'ours', punctuality('late > SAMPLES / 2', 'late > 0', '#addSample')),
+  mutant('a tab is never late', 'ours', punctuality('late > SAMPLES / 2', 'late > SAMPLES', '#addSample')),
   mutant('a tab that is on time again still counts as late', 'ours', punctuality('STAYS_LATE: Millis = 30_000', 'STAYS_LATE: Millis = 0')),
-  mutant('a tab does not say that it is late', 'ours', hello('hello.late, ...more', 'false, ...more', 'encodeHello')),
+  mutant('a tab does not say that it is late', 'ours', hello('hello.late, ...optional', 'false, ...optional', 'encodeHello')),
 ]

@@ -28,14 +28,14 @@ export const TIMERS: readonly Mutant[] = [
     election(
       'const granted = mayGrant(node, asked) && isUpToDate(asked, node)',
       "const granted = mayGrant(node, asked) && isUpToDate(asked, node)\n  if (node.role.name !== 'leader') node.role = { ...node.role, deadline: freshDeadline(turn) }",
-      'answerVote',
+      'handleRequestVote',
     ),
   ),
   mutant(
     "a slow disk eats a candidate's time to win",
     'LogCabin 745f2bb (#200)',
-    step('saveDone(turn, input.number)\n      return giveTimeToWin(turn)', 'return saveDone(turn, input.number)', 'receive'),
-    step('giveTimeToWin, hasWon }', 'hasWon }'),
+    step('saveDone(turn, input.number)\n      return restartCandidateTimeout(turn)', 'return saveDone(turn, input.number)', 'receive'),
+    step('restartCandidateTimeout, hasWon, }', 'hasWon }'),
   ),
   mutant(
     'a node that has just started waits ten times as long',
@@ -71,7 +71,7 @@ export const TIMERS: readonly Mutant[] = [
     step(
       "if (role.name === 'follower') turn.node.role = { ...role, deadline: freshDeadline(turn), graced: true }",
       "if (role.name === 'follower') return",
-      'wakeFromSleep',
+      'handleResume',
     ),
   ),
   mutant(
@@ -82,7 +82,7 @@ export const TIMERS: readonly Mutant[] = [
   mutant(
     'a learner believes for ever in a leader that fell silent',
     'hashicorp a88bfa8',
-    election('becomeFollower(turn, turn.node.currentTerm, null)\n  turn.node.role', 'turn.node.role', 'waitOn'),
+    election('becomeFollower(turn, turn.node.currentTerm, null)\n  turn.node.role', 'turn.node.role', 'forgetLeader'),
   ),
   mutant(
     'a leader or candidate that steps down still names the old leader',
@@ -122,7 +122,7 @@ export const CANDIDATES: readonly Mutant[] = [
   mutant(
     'TimeoutNow of an older term is obeyed',
     'dragonboat 175f332',
-    step('if (term < turn.node.currentTerm) return\n  if (term >', 'if (term >', 'hearTimeoutNow'),
+    step('if (term < turn.node.currentTerm) return\n  if (term >', 'if (term >', 'handleTimeoutNow'),
   ),
   mutant(
     'a new leader assumes that all logs match its own',

@@ -139,7 +139,7 @@ describe.each([
     expect(returned.phase.at).toBe('here')
   })
 
-  test("G10 I10: a restored keeper's snapshot does not replace the agreed edits of a returning browser", async () => {
+  test("G10 G14: a restored keeper's snapshot does not replace the agreed edits of a returning browser", async () => {
     const { settings } = new Machine().options('any')
     const kept = await KeptList.create({ snapshotAfter: 1, settings: { ...settings, logTail: 0 } })
     const restore = await kept.backUp()

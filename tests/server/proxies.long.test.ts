@@ -7,7 +7,7 @@ import { io } from 'socket.io-client'
 import { expect, test } from 'vitest'
 import { freePort } from '../support/free-port.ts'
 import { findProgram } from '../support/programs.ts'
-import { startCaddy, startNginx } from '../support/proxies.ts'
+import { startCaddy, startNginx } from '../support/reverse-proxies.ts'
 import { ended, randomToken, ROOM, start } from './fixture.ts'
 
 /** Starts a server configured for a proxy, which allows four connections per address. Returns its port. */

@@ -15,7 +15,7 @@ describe('keeper simulation self-test', () => {
     [
       'a vote is taken although the other voter may be gone',
       3,
-      besideKeeper('staying.includes(voter) ? -Infinity : reasonFor(scene, voter)', '-Infinity'),
+      besideKeeper('staying.includes(voter) ? -Infinity : demotionReasonAt(cluster, voter)', '-Infinity'),
     ],
     [
       'the partner of a hidden phone loses its vote first',

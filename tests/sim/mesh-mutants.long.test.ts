@@ -7,9 +7,9 @@ const SEEDS = 20
 
 test('the mesh simulation fails its liveness check when relaying is disabled', async () => {
   const noRelay = inFile('ways')(
-    "if (this.#neighbours.has(tab) && this.#isNearUsed(tab)) return 'near'",
+    "if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'",
     'if (tab.length > 0) return null',
-    'to',
+    'pathTo',
   )
   const { broken } = await searchMeshSeeds([noRelay], SEEDS, true)
   expect(broken).toHaveLength(1)

@@ -28,7 +28,7 @@ describe('quorum-loss simulation self-test', () => {
     [
       'what came in counts as never seen',
       25,
-      inFile('replica')('this.#sessions.unite(other, this.#time, at === 0 ? gained : 0)', 'void [other, at]'),
+      inFile('replica')('this.#sessions.merge(other, this.#time, at === 0 ? gained : 0)', 'void [other, at]'),
     ],
     [
       'nobody has what was taken in another cluster',
@@ -39,7 +39,7 @@ describe('quorum-loss simulation self-test', () => {
       'a page opens with the copy from before, which is kept for a minute',
       72,
       inFile('oldCopies')('(!isVoting && clock.now()', '(clock.now()'),
-      inFile('goingBack')('kind.hasAll(here.replica, { log, replica })', 'false'),
+      inFile('goingBack')('strategy.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
     const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true)

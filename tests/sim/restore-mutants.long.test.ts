@@ -56,7 +56,7 @@ const CASES: readonly Case[] = [
     name: 'K20: a keeper waits for the vote of its own damaged node',
     scenario: { ...VISITS, faults: ['damage server'] },
     invariant: /without a press/,
-    patches: [inFile('listRepair')('member.goOn()', '')],
+    patches: [inFile('listRepair')('member.forceWhenPossible()', '')],
   },
 ]
 

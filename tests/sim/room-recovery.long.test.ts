@@ -8,7 +8,7 @@ import { COUNTS } from './full-stack.ts'
 const MUTANT_SEEDS = 30
 
 const NO_HISTORY = inFile('replica')('history: history.snapshot()', 'history: null', 'snapshot')
-const NO_TAIL = inFile('newClusters')('state.hasHistory ?', 'false ?', 'foundAfter')
+const NO_TAIL = inFile('newClusters')('state.hasHistory ?', 'false ?', 'createClusterFromLog')
 
 test('O5: members of a room never diverge or lose a command that one of them has, despite forced clusters and restores', async () => {
   const results = await searchRecovery([], 1, COUNTS.counted)

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, expect, test } from 'vitest'
-import { enableKeeper } from '../support/keep-it.ts'
+import { enableKeeper } from '../support/enable-keeper.ts'
 import { serveSiteProcess } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import { beginCounting, resourcesOf } from './held.ts'
+import { beginCounting, resourcesOf } from './resources.ts'
 
 const LASTS_MS = Number(process.env['MINUTES'] ?? 60) * 60_000
 /** In a one-hour run, the cluster has time to go idle between rounds. A shorter run makes the same edits with shorter pauses. */

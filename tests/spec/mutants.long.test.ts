@@ -38,7 +38,7 @@ describe('the specification checker on mutants', () => {
     const { runSeed } = await inject(mutantNamed(name))
     let found: string | null = null
     for (let seed = 1; seed <= SEEDS && found === null; seed++) {
-      // Skip cloned profiles, which violate the specification whatever the core does (docs/evidence.md).
+      // Skip cloned profiles, which violate the specification whatever the core does.
       const faults = scheduleOf(seed).faults.filter(({ kind }) => kind !== 'copy')
       const { deviation } = (await checkSimulation(runSeed, { seed, faults })).check
       if (deviation !== null) found = `${deviation.action}: ${deviation.guard}`

@@ -1,6 +1,6 @@
 /** Direct connections between tabs in this process. Signaling uses the real server, as in browsers, and frames then pass in memory. */
 import { DIRECT_CAPACITY, type Channel, type ChannelEvents, type ChannelSignal, type OpenChannel } from '../../shared/mesh/types.ts'
-import { fakeSdp, endpointOf } from './descriptions.ts'
+import { fakeSdp, endpointOf } from './fake-sdp.ts'
 
 const ends = new Map<number, LinkEnd>()
 let opened = 0

@@ -18,7 +18,7 @@ import {
 import type { Joined } from '../../shared/signaling.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { MemoryClock } from './memory-clock.ts'
-import { fakeSdp, endpointOf } from './descriptions.ts'
+import { fakeSdp, endpointOf } from './fake-sdp.ts'
 import type { MemoryBrowser } from './memory-local-channel.ts'
 import { Recorder } from './recorder.ts'
 

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 import { holdIdleCallbacks } from './long-gallery.ts'
-import { dropOrPaste } from '../support/hand-over.ts'
+import { dropOrPaste } from '../support/drop-or-paste.ts'
 
 declare global {
   interface Window {

@@ -2,7 +2,7 @@
 import { strToU8, zipSync } from 'fflate'
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
-import { dropOrPaste, dropOrPasteAll } from '../support/hand-over.ts'
+import { dropOrPaste, dropOrPasteAll } from '../support/drop-or-paste.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()

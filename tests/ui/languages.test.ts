@@ -7,7 +7,7 @@ import { es } from '../../client/i18n/es.ts'
 import { fr } from '../../client/i18n/fr.ts'
 import { ja } from '../../client/i18n/ja.ts'
 import { LANGUAGES } from '../../client/i18n/language.svelte.ts'
-import { entriesOf, filled } from './entries.ts'
+import { entriesOf, filled } from './dictionary-entries.ts'
 
 const OTHERS: readonly (readonly [code: string, texts: Texts])[] = Object.entries({ ar, de, es, fr, ja })
 /** These entries take arrays as arguments, and have their own test. */

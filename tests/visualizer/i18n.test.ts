@@ -7,7 +7,7 @@ import { es } from '../../client/visualizer/i18n/es.ts'
 import { fr } from '../../client/visualizer/i18n/fr.ts'
 import { ja } from '../../client/visualizer/i18n/ja.ts'
 import type { CampaignReason, VoteRefusalReason } from '../../client/visualizer/playback/narration-en.ts'
-import { entriesOf, filled } from '../ui/entries.ts'
+import { entriesOf, filled } from '../ui/dictionary-entries.ts'
 
 /** Entries that take lists or reasons instead of plain values. Reasons have their own test. */
 const OF_OTHERS = new Set(['says.list', 'says.turns.asksForVotes', 'says.turns.asksWhether', 'says.turns.refuses'])

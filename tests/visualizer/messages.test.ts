@@ -1,7 +1,7 @@
 /** Tests the message legend. */
 import { expect, test } from 'vitest'
 import { legendKinds, kindOf } from '../../client/visualizer/messages.ts'
-import { messageLabel, votesLegend } from '../../client/visualizer/messages-text.ts'
+import { messageLabel, votesLegend } from '../../client/visualizer/descriptions.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 

@@ -1,10 +1,10 @@
 /** Checks that the diagram shows the essentials of Raft correctly: leaders, terms and commits. */
 import { expect, test } from 'vitest'
-import { stripOf } from '../../client/visualizer/rows.ts'
+import { stripOf } from '../../client/visualizer/log-cells.ts'
 import { shapeOf } from '../../client/visualizer/shape.ts'
-import { briefNodeStatus, describeSide, nodeStatus, votesLegend } from '../../client/visualizer/messages-text.ts'
+import { briefNodeStatus, describeSide, nodeStatus, votesLegend } from '../../client/visualizer/descriptions.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
-import { narrateAll } from '../support/told.ts'
+import { narrateAll } from '../support/narrate.ts'
 import type { Cell, DrawnNode, Event, NodeView } from '../../shared/trace/types.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 import { drawn, entry, frameOf } from './fixture.ts'

@@ -7,9 +7,9 @@
   import type { Offer, ClusterView, Tab, Action } from '../../view.ts'
   import Icon from '../components/Icon.svelte'
   import type { ClusterRowDetails, LazyParts } from '../components/lazy-parts.ts'
-  import Later from '../components/Lazy.svelte'
-  import Said from '../components/UserText.svelte'
-  import MissingCard from '../list/MissingCard.svelte'
+  import Lazy from '../components/Lazy.svelte'
+  import UserText from '../components/UserText.svelte'
+  import MissingDevicesCard from '../list/MissingDevicesCard.svelte'
   import { CLUSTER, leadershipText, nameOfTab, roleOf, tabStatusText } from '../messages/cluster.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
@@ -58,7 +58,7 @@
 </script>
 
 {#snippet table(details: ClusterRowDetails | null)}
-  {#if offer !== null}<MissingCard missing={offer.missing} kept={fleet.sending} onask={ongoon} />{/if}
+  {#if offer !== null}<MissingDevicesCard missing={offer.missing} kept={fleet.sending} onask={ongoon} />{/if}
   <div class="scrolls">
     <table>
       <thead>
@@ -77,10 +77,10 @@
             <td class="tab"><Boat is={shape(tab)} hue={hueOf(tab)} size={22} /><code>{tab.code}</code></td>
             <th scope="row">
               <span class="who">
-                <Flag flag={tab.person.flag} size={16} /><span><Said words={details?.nameOf(tab) ?? nameOfTab(tab)} /></span>
+                <Flag flag={tab.person.flag} size={16} /><span><UserText words={details?.nameOf(tab) ?? nameOfTab(tab)} /></span>
               </span>
             </th>
-            <td class="role"><Said words={tabStatusText(tab, shown, Date.now())} /></td>
+            <td class="role"><UserText words={tabStatusText(tab, shown, Date.now())} /></td>
             <td class="number">{tab.term ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.lastIndex ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.commitIndex ?? CLUSTER.unknown}</td>
@@ -112,11 +112,11 @@
         ><Icon name="close" /></button
       >
     </header>
-    <p><Said words={leadershipText(shown)} /></p>{/if}
-  <Later load={parts.cluster} props={{ fleet, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
+    <p><UserText words={leadershipText(shown)} /></p>{/if}
+  <Lazy load={parts.cluster} props={{ fleet, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
     <div class="room"></div>
     {@render table(null)}
-  </Later>
+  </Lazy>
   {#if fleet.obstacle}<p class="obstacle">{sentences(GENERAL.notDirect, iceProblemText(fleet.obstacle))}</p>{/if}
 </aside>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A confirmation dialog with an explanation and two buttons. */
-  import Said from './UserText.svelte'
+  import UserText from './UserText.svelte'
   import Sheet from './Sheet.svelte'
 
   interface Props {
@@ -17,7 +17,7 @@
 </script>
 
 <Sheet {title} {onclose}>
-  <p><Said words={text} /></p>
+  <p><UserText words={text} /></p>
   <div class="acts sheet-actions">
     <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->
     <button type="button" class="button" autofocus onclick={onclose}>{no}</button>

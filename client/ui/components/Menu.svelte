@@ -35,7 +35,7 @@
   import { keyLabel } from '../messages/keys.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { language } from '../../i18n/language.svelte.ts'
-  import Said from './UserText.svelte'
+  import UserText from './UserText.svelte'
 
   interface Props {
     label: string
@@ -126,7 +126,7 @@
   ontoggle={(event) => event.newState === 'closed' && !isDestroyed && onclose()}
   {@attach open}
 >
-  <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><Said words={label} /></span>
+  <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><UserText words={label} /></span>
   {#each entries as entry, i (i)}
     {#if entry.is === 'line'}
       <div class="line" role="separator"></div>
@@ -162,7 +162,7 @@
         tabindex="-1"
         onclick={() => choose(entry)}
       >
-        <span><Said words={entry.label} /></span>
+        <span><UserText words={entry.label} /></span>
         {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true"
             >{entry.keys
               .split(' ')

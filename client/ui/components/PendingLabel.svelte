@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A margin note for an edit that takes unusually long to commit: "not yet agreed", or which members it is waiting for. */
   import { deadlinePassed } from './delayed.svelte.ts'
-  import Said from './UserText.svelte'
+  import UserText from './UserText.svelte'
   import type { Millis, Person } from '../../view.ts'
   import { GENERAL } from '../messages/general.ts'
   import { waitsFor } from '../messages/recovery.ts'
@@ -13,7 +13,7 @@
 </script>
 
 {#if late.on}<span class="say" class:calm={away !== null}
-    ><span><Said words={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
+    ><span><UserText words={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
   >{/if}
 
 <style>

@@ -2,7 +2,7 @@
   /** A modal dialog, centred, or at the bottom on a phone. Esc, Back and an outside click close it. */
   import type { Snippet } from 'svelte'
   import Icon from './Icon.svelte'
-  import Said from './UserText.svelte'
+  import UserText from './UserText.svelte'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
@@ -63,10 +63,10 @@
   onclick={(event) => event.target === dialog && close()}
   {@attach open}
 >
-  {#if label !== undefined}<span id="{id}-called" hidden><Said words={label} /></span>{/if}
+  {#if label !== undefined}<span id="{id}-called" hidden><UserText words={label} /></span>{/if}
   <div class="inside">
     <header>
-      <h2 {id}><Said words={title} /></h2>
+      <h2 {id}><UserText words={title} /></h2>
       <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}><Icon name="close" /></button>
     </header>
     <div class="body">{@render children()}</div>

@@ -2,7 +2,7 @@
   /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has an action, and as long as it is hovered or focused. */
   import { showCaret } from '../rows/caret.ts'
   import Icon from './Icon.svelte'
-  import Said from './UserText.svelte'
+  import UserText from './UserText.svelte'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
@@ -39,7 +39,7 @@
   onanimationend={uncoverCaret}
   {@attach uncoverCaret}
 >
-  <span><Said {words} /></span>
+  <span><UserText {words} /></span>
   {#if label === null}
     <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}><Icon name="close" /></button>
   {:else}

@@ -5,12 +5,12 @@
   import FieldSheet from '../components/FieldSheet.svelte'
   import FrontEntry from './FrontEntry.svelte'
   import Icon from '../components/Icon.svelte'
-  import Later from '../components/Lazy.svelte'
+  import Lazy from '../components/Lazy.svelte'
   import type { LazyParts } from '../components/lazy-parts.ts'
   import Logo from '../components/Logo.svelte'
   import Menu, { type MenuEntry } from '../components/Menu.svelte'
   import { languageEntry, themeEntry } from '../components/setting-entries.ts'
-  import PracticeDoor from './PracticeLink.svelte'
+  import PracticeLink from './PracticeLink.svelte'
   import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
@@ -129,7 +129,7 @@
         </div>
       {/if}
     </footer>
-    {#if isFirst}<PracticeDoor />{/if}
+    {#if isFirst}<PracticeLink />{/if}
   {/if}
 </main>
 
@@ -145,10 +145,10 @@
   />
 {/if}
 {#if sheet?.is === 'share'}
-  <Later load={parts.share} props={{ name: sheet.list.name, link: sheet.list.link, onclose }} />
+  <Lazy load={parts.share} props={{ name: sheet.list.name, link: sheet.list.link, onclose }} />
 {:else if sheet?.is === 'save'}
   {@const { id } = sheet.list}
-  <Later load={parts.save} props={{ read: () => screen.copyOf(id), onclose }} />
+  <Lazy load={parts.save} props={{ read: () => screen.copyOf(id), onclose }} />
 {:else if sheet?.is === 'forget'}
   {@const { list } = sheet}
   <AskSheet
@@ -174,9 +174,9 @@
     {onclose}
   />
 {:else if sheet?.is === 'save-all'}
-  <Later load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
+  <Lazy load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
 {:else if sheet?.is === 'bring-in'}
-  <Later
+  <Lazy
     load={parts.newLists}
     props={{
       what: sheet.what,
@@ -188,7 +188,7 @@
     }}
   />
 {:else if sheet?.is === 'language'}
-  <Later load={parts.language} props={{ onclose }} />
+  <Lazy load={parts.language} props={{ onclose }} />
 {:else if sheet?.is === 'name'}
   <FieldSheet
     title={GENERAL.ourNameForYou}

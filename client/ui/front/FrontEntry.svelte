@@ -2,7 +2,7 @@
   /** One list on the front page, with a boat icon for each tab. Disconnected tabs are drawn as outlines. */
   import Boat from '../cluster/Boat.svelte'
   import Icon from '../components/Icon.svelte'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import type { ListSummary } from '../../view.ts'
   import { summaryTexts } from '../messages/front.ts'
   import { ITEM } from '../messages/items.ts'
@@ -19,7 +19,7 @@
   <a class="entry" href={list.link}>
     <span class="name" dir="auto" translate="no">{list.name}</span>
     <span class="meta">{summary.holds}</span>
-    <span class="has"><Said words={summary.has} /></span>
+    <span class="has"><UserText words={summary.has} /></span>
     <span class="boats">
       {#each list.boats.slice(0, BOATS_MAX) as boat (boat.tab)}
         <Boat is={!boat.inTouch ? 'lost' : boat.leads ? 'leader' : 'follower'} hue={boat.person.flag.hue} />

@@ -3,7 +3,7 @@
   import { onDestroy } from 'svelte'
   import { saveAsFile } from '../browser/clipboard-and-files.ts'
   import type { SaveAllProps } from '../components/lazy-parts.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import { asTexts } from '../../text/saved-copy.ts'
   import type { ListSummary } from '../../view.ts'
@@ -35,7 +35,7 @@
 <Sheet title={EVERYTHING.save} {onclose}>
   <p>{EVERYTHING.whatItHas}</p>
   <p>{EVERYTHING.comesBackAs}</p>
-  <p class="trouble" role="alert"><Said words={notInCopy(missing)} /></p>
+  <p class="trouble" role="alert"><UserText words={notInCopy(missing)} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}</button>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->

@@ -6,7 +6,7 @@
   import Choice from '../components/Choice.svelte'
   import Icon from '../components/Icon.svelte'
   import type { ImportProps } from '../components/lazy-parts.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import { searchKey } from '../list/search-key.ts'
   import { GENERAL } from '../messages/general.ts'
@@ -113,7 +113,7 @@
       {/each}
     </ul>
   {/if}
-  <p class="trouble" role="alert"><Said words={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
+  <p class="trouble" role="alert"><UserText words={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}

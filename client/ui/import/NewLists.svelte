@@ -2,7 +2,7 @@
   /** A dialog that previews the lists in a file and imports them as new lists. */
   import Icon from '../components/Icon.svelte'
   import type { NewListsProps } from '../components/lazy-parts.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { ListCopy } from '../../view.ts'
   import { count } from '../messages/general.ts'
@@ -50,7 +50,7 @@
       {#each lists as { list, why, isLeft }, at (at)}
         <li class:out={isLeft}>
           <b dir="auto" translate="no">{list.name}</b>
-          <span class:trouble={why !== null}><Said words={why ?? count(list.items.length, 'item')} /></span>
+          <span class:trouble={why !== null}><UserText words={why ?? count(list.items.length, 'item')} /></span>
           {#if isLeft}
             <button type="button" class="button small text" aria-label={IMPORT_EXPORT.take(list.name)} onclick={() => toggle(list)}
               >{IMPORT_EXPORT.takeItToo}</button
@@ -67,7 +67,7 @@
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0} onclick={() => onadd(taken)}
-      ><Said words={EVERYTHING.create(taken.length)} /></button
+      ><UserText words={EVERYTHING.create(taken.length)} /></button
     >
   </div>
 </Sheet>

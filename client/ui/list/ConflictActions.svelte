@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and "Fine" to dismiss it. */
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
@@ -14,7 +14,7 @@
 </script>
 
 <div class="decide">
-  <span><Said {words} /></span>
+  <span><UserText {words} /></span>
   <span class="acts">
     {#if use !== null}<button type="button" class="button line small" onclick={onuse}>{use}</button>{/if}
     <button type="button" class="button small" onclick={onkeep}>{GENERAL.fine}</button>

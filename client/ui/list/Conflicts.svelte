@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The losing versions of conflicts, each with a button to apply it. Shown in the item's row or standalone. */
-  import Decide from './ConflictActions.svelte'
+  import ConflictActions from './ConflictActions.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../../view.ts'
   import { conflictTexts } from '../messages/recovery.ts'
@@ -10,7 +10,7 @@
 
 {#each conflicts as conflict (conflict.id)}
   {@const [words, use] = conflictTexts(conflict, controls.offline.device)}
-  <Decide
+  <ConflictActions
     {words}
     {use}
     onuse={() => controls.action({ do: 'use-that', conflict: conflict.id })}

@@ -2,7 +2,7 @@
   /** A dialog that lists the items deleted by any user, and restores them to their old position. */
   import Flag from '../cluster/Flag.svelte'
   import Icon from '../components/Icon.svelte'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { DeletedItem, ItemId } from '../../view.ts'
   import { restoreLabel, DELETED, deletedByText, historyLabel } from '../messages/deleted.ts'
@@ -37,7 +37,7 @@
         >
         <span class="text">
           <span dir="auto" translate="no">{text}</span>
-          <small><Said words={deletedByText({ by, at }, Date.now())} /></small>
+          <small><UserText words={deletedByText({ by, at }, Date.now())} /></small>
         </span>
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>
           <Icon name="clock" />

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A dialog with an item's history, newest first. Any earlier text can be restored. */
   import Flag from '../cluster/Flag.svelte'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
   import type { HistoryProps } from '../components/lazy-parts.ts'
   import { restoreLabel, DELETED, historyLabel } from '../messages/deleted.ts'
@@ -21,7 +21,7 @@
         >
         <span class="text">
           {#if deed.text !== null}<span dir="auto" translate="no">{deed.text}</span>{/if}
-          <small><Said words={historyEventText(deed, me, Date.now())} /></small>
+          <small><UserText words={historyEventText(deed, me, Date.now())} /></small>
         </span>
         {#if deed.text !== null && deed.text !== says}
           {@const earlier = deed.text}

@@ -8,30 +8,30 @@
   /** The page of one list: header, notice, title, rows, add box, and any open panel or sheet. */
   import { onDestroy, untrack } from 'svelte'
   import AddBox from './AddBox.svelte'
-  import Below from './DoneItemsBar.svelte'
+  import DoneItemsBar from './DoneItemsBar.svelte'
   import Conflicts from './Conflicts.svelte'
   import { beforeListCloses } from '../browser/closing-list.ts'
-  import ClusterPanel from '../cluster/ClusterTable.svelte'
+  import ClusterTable from '../cluster/ClusterTable.svelte'
   import DropZone from './DropZone.svelte'
   import { Controls } from './controls.svelte.ts'
-  import Empty from './Empty.svelte'
+  import EmptyListHints from './EmptyListHints.svelte'
   import { showFavicon } from '../browser/favicon.ts'
-  import Fleet from '../cluster/Fleet.svelte'
-  import HandBar from '../rows/MobileToolbar.svelte'
+  import ClusterButton from '../cluster/ClusterButton.svelte'
+  import MobileToolbar from '../rows/MobileToolbar.svelte'
   import Icon from '../components/Icon.svelte'
   import { pageShortcut, type PageShortcut } from './keys.ts'
-  import Later from '../components/Lazy.svelte'
+  import Lazy from '../components/Lazy.svelte'
   import { sustained } from '../components/delayed.svelte.ts'
   import type { ListProps } from '../components/lazy-parts.ts'
-  import { beforePageHide } from '../browser/leaving.ts'
-  import Masthead from './Header.svelte'
+  import { beforePageHide } from '../browser/page-hide.ts'
+  import Header from './Header.svelte'
   import { joinIndicatorOf } from './join-indicator.ts'
   import ListMenu from './ListMenu.svelte'
   import { topNotice, noticesIn, setNoticeAttribute } from './notices.ts'
   import { reminderOf } from './phone-links.ts'
   import { handleNoticeAction, sendEdit } from './notice-actions.ts'
   import NothingFound from './NothingFound.svelte'
-  import NoticeSlip from './NoticeBanner.svelte'
+  import NoticeBanner from './NoticeBanner.svelte'
   import { copyText } from '../browser/clipboard-and-files.ts'
   import Rows from '../rows/Rows.svelte'
   import { rowOf } from '../rows/steady-order.svelte.ts'
@@ -43,7 +43,7 @@
   import Toast from '../components/Toast.svelte'
   import { handleToastAction, toastLabel } from './toast-actions.ts'
   import type { Item, Screen, Action } from '../../view.ts'
-  import Waiting from '../cluster/Waiting.svelte'
+  import WaitingForPeers from '../cluster/WaitingForPeers.svelte'
   import { joinStatusText } from '../messages/cluster.ts'
   import { copyingText, othersCopyText, GENERAL } from '../messages/general.ts'
   import { newerChangesText, ownCopyText } from '../messages/recovery.ts'
@@ -194,12 +194,12 @@
 />
 
 <div class="flotilla" style:--ring={controls.offline.away === null ? null : 'var(--edge)'} data-mood={view.fleet.mood} data-at={list.at}>
-  <Masthead {line} sailing={joinIndicatorOf(view)}>
+  <Header {line} sailing={joinIndicatorOf(view)}>
     {#snippet search()}
       {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
     {/snippet}
     {#if list.at !== 'looking'}
-      <Fleet
+      <ClusterButton
         {fleet}
         words={joinStatusText(view)}
         open={screen.panel}
@@ -223,14 +223,14 @@
         <Icon name="share" /><span class="wide">{GENERAL.share}</span>
       </button>
     </div>
-  </Masthead>
+  </Header>
 
   <div class="deck" class:with-panel={screen.panel} class:whole={screen.whole}>
     <main class="page">
       {#if notice !== null}
         {@const shown = notice}
         {#key notice.is}
-          <NoticeSlip
+          <NoticeBanner
             {notice}
             aboveDock={list.at === 'here' && view.can.edit}
             onact={(act) => handleNoticeAction(shown, act, controls, onaction)}
@@ -238,7 +238,7 @@
         {/key}
       {/if}
       {#if list.at === 'looking' || list.at === 'waiting'}
-        <Waiting {view} onremind={remind} {onaction} />
+        <WaitingForPeers {view} onremind={remind} {onaction} />
       {:else}
         <Title
           {name}
@@ -258,15 +258,15 @@
         {#if list.at === 'here' && view.can.edit}
           <AddBox {controls} empty={list.items.length === 0} />
           {#if list.items.length === 0}
-            <Empty alone={view.fleet.tabs.length <= 1} />
+            <EmptyListHints alone={view.fleet.tabs.length <= 1} />
           {:else if controls.doneCount > 0 && (controls.search ?? '').trim() === ''}
-            <Below {controls} />
+            <DoneItemsBar {controls} />
           {/if}
         {/if}
       {/if}
     </main>
     {#if screen.panel}
-      <ClusterPanel
+      <ClusterTable
         fleet={view.fleet}
         {parts}
         whole={screen.whole === true}
@@ -278,7 +278,7 @@
     {/if}
   </div>
 
-  {#if editedItem !== null}<HandBar {controls} item={editedItem} />{/if}
+  {#if editedItem !== null}<MobileToolbar {controls} item={editedItem} />{/if}
   {#if controls.toast !== null}
     {@const own = controls.toast}
     {#key own}<Toast words={own.words} label={own.label} onact={own.act} onend={() => (controls.toast = null)} />{/key}
@@ -308,7 +308,7 @@
     {/key}
   {/if}
   {#if controls.sheet !== null}
-    <Later load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
+    <Lazy load={parts.sheets} props={{ controls, view, name, link: screen.link, parts, onaction }} />
   {/if}
 
   {#if list.at === 'here' && view.can.edit}<DropZone ontake={(what) => controls.openImport(what)} />{/if}

@@ -4,7 +4,7 @@
   import DeletedSheet from './DeletedSheet.svelte'
   import FieldSheet from '../components/FieldSheet.svelte'
   import KeyboardSheet from './KeyboardSheet.svelte'
-  import Later from '../components/Lazy.svelte'
+  import Lazy from '../components/Lazy.svelte'
   import type { SheetsProps } from '../components/lazy-parts.ts'
   import { copyAll } from '../components/menus.ts'
   import SaveSheet from './SaveSheet.svelte'
@@ -69,7 +69,7 @@
   {@const { of, from } = controls.openHistory}
   {@const history = view.history(of)}
   {#if history !== null}
-    <Later
+    <Lazy
       load={parts.history}
       props={{
         history,
@@ -87,9 +87,9 @@
 {:else if controls.sheet === 'save'}
   <SaveSheet read={() => ({ name, items })} {onclose} />
 {:else if controls.sheet === 'bring-in'}
-  <Later load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
+  <Lazy load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
 {:else if controls.sheet === 'language'}
-  <Later load={parts.language} props={{ onclose }} />
+  <Lazy load={parts.language} props={{ onclose }} />
 {:else if controls.sheet === 'go-on' && view.goingOn?.offer}
   {@const [title, text] = forceClusterQuestion(view.goingOn.offer)}
   <AskSheet

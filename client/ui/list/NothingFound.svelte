@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shown when a search has no results. Offers to add the query as an item. */
   import type { Controls } from './controls.svelte.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { ITEM } from '../messages/items.ts'
   import { isolate } from '../messages/user-text.ts'
 
@@ -17,8 +17,8 @@
 
 {#if query !== '' && controls.visible.length === 0}
   <p>
-    <span><Said words={ITEM.nothingWith(isolate(query))} /></span>
-    <button type="button" class="button small text" onclick={add}><span><Said words={ITEM.addThis(isolate(query))} /></span></button>
+    <span><UserText words={ITEM.nothingWith(isolate(query))} /></span>
+    <button type="button" class="button small text" onclick={add}><span><UserText words={ITEM.addThis(isolate(query))} /></span></button>
   </p>
 {/if}
 

@@ -7,7 +7,7 @@
   import Flag from '../cluster/Flag.svelte'
   import Icon from '../components/Icon.svelte'
   import { labelOf, appearanceOf, type NoticeAction, type ShownNotice } from './notices.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { noticeTexts } from '../messages/notices.ts'
 
   interface Props {
@@ -63,8 +63,8 @@
       {/if}
     </span>
     <div>
-      <b><Said words={words[0]} /></b>
-      <p><Said words={words[1]} /></p>
+      <b><UserText words={words[0]} /></b>
+      <p><UserText words={words[1]} /></p>
     </div>
     <div class="acts">
       {#each appearance.acts as act, i (act)}

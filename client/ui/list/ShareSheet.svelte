@@ -9,7 +9,7 @@
   import { copyText } from '../browser/clipboard-and-files.ts'
   import type { ShareProps } from '../components/lazy-parts.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
-  import OnServer from './KeeperOffer.svelte'
+  import KeeperOffer from './KeeperOffer.svelte'
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
   import type { QrCode } from './qr-code.ts'
   import Sheet from '../components/Sheet.svelte'
@@ -121,7 +121,7 @@
     {/if}
   </p>
   <p class="fine">{onServer === null || onServer.is === 'off' ? GENERAL.whoeverHasTheLink : SERVER.link}</p>
-  {#if onServer !== null && onkeep !== undefined}<OnServer copy={onServer} {onkeep} />{/if}
+  {#if onServer !== null && onkeep !== undefined}<KeeperOffer copy={onServer} {onkeep} />{/if}
 </Sheet>
 
 <style>

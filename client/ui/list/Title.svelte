@@ -9,7 +9,7 @@
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { handleInput } from '../rows/line-breaks.ts'
   import { scrollToNextChange } from './missed-changes.svelte.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
   import { pasteAsLine } from '../browser/paste.ts'
@@ -142,7 +142,7 @@
 </div>
 <p class="about">
   {#if instead !== null}
-    <span class="sea copying"><Said words={instead} /></span>
+    <span class="sea copying"><UserText words={instead} /></span>
   {:else if items.length === 0}
     <span>{GENERAL.nothingYet}</span>
   {:else}
@@ -156,7 +156,7 @@
       {#if controls.offline.away === null}
         <span><b>{ITEM.notYetAgreed(waiting.length)}</b></span>
       {:else}
-        <span><Said words={waitsFor(controls.offline.away, waiting.length)} /></span>
+        <span><UserText words={waitsFor(controls.offline.away, waiting.length)} /></span>
       {/if}
     {/if}
   {/if}
@@ -165,13 +165,13 @@
 {#if copy !== null || missedChanges.news.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}
-      {#key copy}<Said words={copy} />{/key}
+      {#key copy}<UserText words={copy} />{/key}
       {#if offersServer}{GENERAL.stop}{GENERAL.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
           >{SERVER.keep}</button
         >{/if}
     {:else if missedChanges.news.length > 0}
       <button type="button" onclick={() => scrollToNextChange(missedChanges)}>
-        <Said words={summarizeChanges(missedChanges.news, missedChanges.since, Date.now())} />
+        <UserText words={summarizeChanges(missedChanges.news, missedChanges.since, Date.now())} />
       </button>
     {/if}
   </p>

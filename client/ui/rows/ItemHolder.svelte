@@ -3,7 +3,7 @@
   import Flag from '../cluster/Flag.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import type { Holder, Item } from '../../view.ts'
   import { authorName } from '../messages/general.ts'
   import { holderText, TAKING } from '../messages/taking.ts'
@@ -41,7 +41,7 @@
   {/if}
 {/if}
 <span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}"
-  ><span><Said words={holderText(holder)} /></span></span
+  ><span><UserText words={holderText(holder)} /></span></span
 >
 
 <style>

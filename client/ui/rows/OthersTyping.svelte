@@ -2,7 +2,7 @@
   /** Shows other users editing this item: their carets in the text, the first one's flag at the end of the row, and a margin note. */
   import Flag from '../cluster/Flag.svelte'
   import { measureCaret, type CaretPlace } from './caret-place.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { mapCaret } from './map-caret.ts'
   import type { Item, Typist } from '../../view.ts'
   import { typingText } from '../messages/items.ts'
@@ -38,7 +38,7 @@
 </script>
 
 <span class="slot"><Flag flag={typists[0].by.flag} /></span>
-<span class="say" {id}><span><Said words={typingText(typists[0], typed !== null)} /></span></span>
+<span class="say" {id}><span><UserText words={typingText(typists[0], typed !== null)} /></span></span>
 <span class="carets" aria-hidden="true" {@attach positionCarets}>
   {#each typists as { tab, by }, nth (tab)}
     {@const place = places[nth]}

@@ -3,21 +3,21 @@
    * One item's row. Its grid reserves space for every state, so that a state change causes no layout shift. The native checkbox is the
    * focus target.
    */
-  import Changed from '../list/Changed.svelte'
+  import ChangeMarker from '../list/ChangeMarker.svelte'
   import Conflicts from '../list/Conflicts.svelte'
-  import Decide from '../list/ConflictActions.svelte'
+  import ConflictActions from '../list/ConflictActions.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
-  import Held from './ItemHolder.svelte'
-  import Late from '../components/PendingLabel.svelte'
+  import ItemHolder from './ItemHolder.svelte'
+  import PendingLabel from '../components/PendingLabel.svelte'
   import OthersTyping from './OthersTyping.svelte'
-  import Refused from './Refused.svelte'
+  import RefusedEdit from './RefusedEdit.svelte'
   import type { RowState } from './row-states.svelte.ts'
-  import Standing from './CommitProgress.svelte'
+  import CommitProgress from './CommitProgress.svelte'
   import { withLinks } from '../../text/web-links.ts'
   import type { Item } from '../../view.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { editConflictText } from '../messages/other.ts'
+  import { editConflictText } from '../messages/edit-conflict.ts'
   import { TAKING, takenFirstText } from '../messages/taking.ts'
 
   /** A quick check, because most texts have no links. */
@@ -92,7 +92,7 @@
       onchange={(event) => controls.check(item.id, event.currentTarget.checked)}
     />
     <i></i>
-    {#if isActive}<Standing id="mark-{item.id}" standing={item.standing} />{/if}
+    {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
   </label>
   <div class="text">
     {#if editing !== null}
@@ -119,11 +119,11 @@
     onclick={(event) => onmenu(item, event.currentTarget)}
   ></button>
   {#if item.holder !== undefined}
-    <Held {item} holder={item.holder} {controls} {locked} quiet={typists !== undefined} />
+    <ItemHolder {item} holder={item.holder} {controls} {locked} quiet={typists !== undefined} />
   {/if}
   {#if isActive}
     {#if changed !== undefined}
-      <Changed
+      <ChangeMarker
         item={item.id}
         news={changed}
         {controls}
@@ -137,13 +137,13 @@
       {#if editing.text.length > TEXT_MAX}<span class="why">{tooLong(editing.text)}</span>{/if}
     {:else}
       {#if item.standing.is === 'refused'}
-        <Refused {item} standing={item.standing} {controls} />
+        <RefusedEdit {item} standing={item.standing} {controls} />
       {:else if item.standing.is === 'pending' && typists === undefined && item.holder === undefined}
-        <Late since={item.standing.since} away={controls.offline.away} />
+        <PendingLabel since={item.standing.since} away={controls.offline.away} />
       {/if}
       {#if !locked}
         {#if item.other !== undefined}
-          <Decide
+          <ConflictActions
             words={editConflictText(item.other)}
             use={ITEM.useMine}
             onuse={() => controls.action({ do: 'use-other', id: item.id })}
@@ -151,7 +151,10 @@
           />
         {/if}
         {#if item.holder?.wasFirst === true}
-          <Decide words={takenFirstText(item.holder, item.text)} onkeep={() => controls.action({ do: 'seen-first', id: item.id })} />
+          <ConflictActions
+            words={takenFirstText(item.holder, item.text)}
+            onkeep={() => controls.action({ do: 'seen-first', id: item.id })}
+          />
         {/if}
         {#if conflicts !== undefined}<Conflicts {conflicts} {controls} />{/if}
       {/if}

@@ -7,7 +7,7 @@ import type { Sentence } from '../playback/narrator.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import { TraceCollector } from './collector.ts'
 import type { Source, PlaybackStop } from '../source.ts'
-import { RecordingTranscript } from '../story.ts'
+import { RecordingTranscript } from '../transcript.ts'
 
 export class LiveSource implements Source {
   readonly #collector: TraceCollector

@@ -7,7 +7,7 @@ import type { Sentence } from '../playback/narrator.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import type { WorkerResponse, WorkerRequest } from './worker.ts'
 import type { Source, PlaybackStop } from '../source.ts'
-import { RecordingTranscript } from '../story.ts'
+import { RecordingTranscript } from '../transcript.ts'
 
 /** The timeline stays at least `AHEAD_MS` ahead of the playhead, and grows by `MORE_MS` at a time. */
 const AHEAD_MS: Millis = 300

@@ -3,7 +3,7 @@ import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type 
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { Station } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
-import { fakeSdp, endpointOf } from '../../support/descriptions.ts'
+import { fakeSdp, endpointOf } from '../../support/fake-sdp.ts'
 
 export interface ChannelNetwork {
   readonly simulation: Simulation

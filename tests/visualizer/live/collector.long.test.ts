@@ -1,10 +1,10 @@
 /** Tests the timeline that a cluster panel merges from the reports of a list's tabs, each with its own clock. */
 import { expect, test } from 'vitest'
 import { TraceCollector } from '../../../client/visualizer/live/collector.ts'
-import { RecordingTranscript } from '../../../client/visualizer/story.ts'
+import { RecordingTranscript } from '../../../client/visualizer/transcript.ts'
 import type { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import { nodeViewOf } from '../../../shared/trace/node-view.ts'
-import { narrateAll } from '../../support/told.ts'
+import { narrateAll } from '../../support/narrate.ts'
 import type { Event, Participant } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { decodeSeen, encodeSeen } from '../../../shared/wire/trace-frames.ts'

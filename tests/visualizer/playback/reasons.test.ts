@@ -1,6 +1,6 @@
 /** Tests the reasons that the narration gives, with scripted events. */
 import { expect, test } from 'vitest'
-import { narrateAll } from '../../support/told.ts'
+import { narrateAll } from '../../support/narrate.ts'
 import type { Event, MessageSummary, NodeView } from '../../../shared/trace/types.ts'
 import { PARTICIPANTS } from '../../../client/visualizer/practice/simulation.ts'
 import { drawn, frameOf } from '../fixture.ts'

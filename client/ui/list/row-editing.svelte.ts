@@ -1,5 +1,5 @@
 /** Inline editing of rows: holds the text being typed, and turns it into actions. */
-import { PendingAdds } from './adding.ts'
+import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'

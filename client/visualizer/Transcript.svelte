@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The narration so far, as a list. Each sentence is a button that seeks to its time. */
-  import Said from '../ui/components/UserText.svelte'
-  import { quoted, seconds } from './messages-text.ts'
+  import UserText from '../ui/components/UserText.svelte'
+  import { quoted, seconds } from './descriptions.ts'
   import type { Playhead } from './playhead.svelte.ts'
-  import { WORDS } from './messages-text.ts'
+  import { WORDS } from './descriptions.ts'
 
   let { playhead, clock = seconds }: { playhead: Playhead; clock?: (at: number) => string } = $props()
 
@@ -18,7 +18,7 @@
     {@const isNow = nth === playhead.sentence}
     <li>
       <button type="button" aria-current={isNow ? 'step' : undefined} onclick={() => playhead.goToSentence(nth)} {@attach isNow && follow}>
-        <span>{clock(at).replace(' s', '')}</span><span><Said words={quoted(text)} /></span>
+        <span>{clock(at).replace(' s', '')}</span><span><UserText words={quoted(text)} /></span>
       </button>
     </li>
   {/each}

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** What each side of a partition can do, and the state of the newest edits on the side where they were submitted. */
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import type { Edit, ClusterFrame } from '../../shared/trace/types.ts'
   import { partsOf } from './layout.ts'
-  import { editStatus, quoted, describeSide } from './messages-text.ts'
+  import { editStatus, quoted, describeSide } from './descriptions.ts'
 
   let { picture }: { picture: ClusterFrame } = $props()
 
@@ -26,7 +26,7 @@
       {#if words !== ''}<p class="sea">{words}</p>{/if}
       {#each edits as edit (edit.id)}
         <p class="edit" data-agreed={edit.agreed}>
-          <b><Said words={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
+          <b><UserText words={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
         </p>
       {/each}
     </div>

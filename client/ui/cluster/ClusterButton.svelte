@@ -8,7 +8,7 @@
   import Boat from './Boat.svelte'
   import { sustained } from '../components/delayed.svelte.ts'
   import { reducedMotion } from '../browser/clipboard-and-files.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
   import type { ClusterView, Tab } from '../../view.ts'
   import { CLUSTER, leadershipText, clusterStatusText } from '../messages/cluster.ts'
@@ -89,7 +89,7 @@
 </script>
 
 <button type="button" class="fleet" class:pending aria-labelledby="fleet" aria-describedby="helm" aria-expanded={open} {onclick}>
-  {#key `${status.join('')} ${count}`}<span class="words"><b><Said words={status[0]} /></b>{status[1]}</span>{/key}
+  {#key `${status.join('')} ${count}`}<span class="words"><b><UserText words={status[0]} /></b>{status[1]}</span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
   {/each}
@@ -97,8 +97,8 @@
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
-<span id="fleet" hidden><Said words={CLUSTER.label(status.join(''))} /></span>
-<span class="hide" id="helm"><Said words={leadershipText(fleet)} /></span>
+<span id="fleet" hidden><UserText words={CLUSTER.label(status.join(''))} /></span>
+<span class="hide" id="helm"><UserText words={leadershipText(fleet)} /></span>
 
 <style>
   .fleet {

@@ -3,7 +3,7 @@
  * agreed later.
  */
 import { afterAll, expect, test } from 'vitest'
-import { newcomerWithoutLeader, mixedVersionsWithoutLeader } from '../support/available.ts'
+import { newcomerWithoutLeader, mixedVersionsWithoutLeader } from '../support/availability-scenarios.ts'
 import { killMachine } from '../support/kill.ts'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'

@@ -1,6 +1,6 @@
 /** Two tabs that cannot open a direct connection use the server relay, and neither page claims that the list has no members online. */
 import { afterAll, expect, test } from 'vitest'
-import { recordNotices, recordedNotices } from '../support/said-words.ts'
+import { recordNotices, recordedNotices } from '../support/recorded-notices.ts'
 import { relaysOnly, withoutWebRtc } from '../support/broken-webrtc.ts'
 import { TestEnvironment } from '../support/environment.ts'
 

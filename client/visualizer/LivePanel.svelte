@@ -23,10 +23,10 @@
   import LogStrip from './LogStrip.svelte'
   import { Playhead } from './playhead.svelte.ts'
   import { actionsToClearFaults, LiveFaults } from './live/faults.ts'
-  import RealGuide from './RealGuide.svelte'
+  import LiveGuide from './LiveGuide.svelte'
   import { LiveSource } from './live/source.svelte.ts'
   import Viewer from './Viewer.svelte'
-  import { REAL, NARRATION, displayModes, WORDS } from './messages-text.ts'
+  import { REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
 
   let { fleet, ondrawn, table, whole, onaction }: ClusterProps = $props()
 
@@ -188,7 +188,7 @@
 {#snippet side()}{@render table({ nameOf, log })}<LogKey />
   <p>{REAL.earlier}</p>{/snippet}
 {#snippet guide()}
-  <RealGuide
+  <LiveGuide
     fleet={then}
     bind:shown
     {isLive}

@@ -1,8 +1,8 @@
 /** A list with a keeper, when browsers or the server are killed, and with a page of a released build. */
 import { afterAll, expect, test } from 'vitest'
-import { frozenPhones, serverKilled } from '../support/available.ts'
+import { frozenPhones, serverKilled } from '../support/availability-scenarios.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from '../support/keep-it.ts'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The line below an item whose edit was refused: the reason, and a button to fix it if possible. */
   import type { Controls } from '../list/controls.svelte.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import type { Item, ItemStatus } from '../../view.ts'
   import { GENERAL } from '../messages/general.ts'
   import { refusalText } from '../messages/items.ts'
@@ -16,7 +16,7 @@
 </script>
 
 <div class="refused" id="mark-{item.id}">
-  <span><Said words={refusalText(standing.why, standing.by, item.text)} /></span>
+  <span><UserText words={refusalText(standing.why, standing.by, item.text)} /></span>
   {#if remedy !== null}
     <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}

@@ -4,7 +4,7 @@
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from './keep-it.ts'
+import { enableKeeper, untilServerLeads } from './enable-keeper.ts'
 import { freezeMachine, killMachine, thawMachine } from './kill.ts'
 import { SERVER_DOWN_ERRORS, untilPageCached } from './offline-environment.ts'
 import { releasedPage } from './released-page.ts'

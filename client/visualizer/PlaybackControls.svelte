@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Playback buttons: previous sentence, play or stop, and next sentence. */
-  import Sign from './ToolIcon.svelte'
+  import ToolIcon from './ToolIcon.svelte'
   import type { Playhead } from './playhead.svelte.ts'
-  import { WORDS } from './messages-text.ts'
+  import { WORDS } from './descriptions.ts'
 
   interface Props {
     playhead: Playhead
@@ -21,13 +21,13 @@
 <div class="steps" dir="ltr" data-runs={playhead.runs}>
   <!-- `aria-disabled` instead of `disabled`, so that the button keeps the focus at the end. -->
   <button type="button" class="button line brief" aria-disabled={playhead.isFirst} onclick={() => playhead.isFirst || playhead.back()}>
-    <Sign name="left" /><span>{WORDS.back}</span>
+    <ToolIcon name="left" /><span>{WORDS.back}</span>
   </button>
   <button type="button" class="button line brief" onclick={() => playhead.toggle()}>
-    <Sign name={playhead.isPlaying ? 'pause' : 'play'} /><span>{playhead.isPlaying ? WORDS.stop : WORDS.play}</span>
+    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span>{playhead.isPlaying ? WORDS.stop : WORDS.play}</span>
   </button>
   <button type="button" class="button {quiet || over ? 'line' : 'solid'}" aria-disabled={over} onclick={() => over || onnext()}>
-    {WORDS.next}<Sign name="right" />
+    {WORDS.next}<ToolIcon name="right" />
   </button>
   {#if tools !== null}
     <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}>{WORDS.tools}</button>

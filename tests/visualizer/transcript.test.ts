@@ -1,6 +1,6 @@
 /** Tests a recording's transcript and its playback stops. */
 import { describe, expect, test } from 'vitest'
-import { RecordingTranscript } from '../../client/visualizer/story.ts'
+import { RecordingTranscript } from '../../client/visualizer/transcript.ts'
 import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import { findSeed } from '../../client/visualizer/practice/find-seed.ts'

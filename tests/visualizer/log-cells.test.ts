@@ -1,6 +1,6 @@
 /** Tests the layout of log cells: older entries share one cell, and the commit line ends at the commit index. */
 import { expect, test } from 'vitest'
-import { stripOf, type DrawnCell } from '../../client/visualizer/rows.ts'
+import { stripOf, type DrawnCell } from '../../client/visualizer/log-cells.ts'
 import { drawn, entry } from './fixture.ts'
 
 const FIRST = [entry(0), entry(0), entry(0)]

@@ -5,7 +5,7 @@ import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/typ
 import { sentences } from '../ui/messages/general.ts'
 import { isolate } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
-import { visualizerTexts } from './i18n/speak.svelte.ts'
+import { visualizerTexts } from './i18n/texts.svelte.ts'
 
 export const WORDS = visualizerTexts('viewer')
 /** Texts for the live view of a list's real tabs. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The sidebar of the full-window live cluster view. */
   import Icon from '../ui/components/Icon.svelte'
-  import Said from '../ui/components/UserText.svelte'
+  import UserText from '../ui/components/UserText.svelte'
   import type { ClusterView, Action } from '../view.ts'
   import { leadershipText } from '../ui/messages/cluster.ts'
   import Choice from '../ui/components/Choice.svelte'
-  import { REAL, displayModes, WORDS } from './messages-text.ts'
+  import { REAL, displayModes, WORDS } from './descriptions.ts'
 
   interface Props {
     fleet: ClusterView
@@ -30,7 +30,7 @@
       <Icon name="close" />
     </button>
   </header>
-  <p><Said words={leadershipText(fleet)} /></p>
+  <p><UserText words={leadershipText(fleet)} /></p>
   <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>

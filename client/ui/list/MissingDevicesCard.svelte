@@ -2,7 +2,7 @@
   /** A card in the cluster panel: which devices are missing, since when, and a button to force a new cluster without them. */
   import Icon from '../components/Icon.svelte'
   import { deviceIcon } from './notices.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import type { Tab } from '../../view.ts'
   import { forceClusterLabel, missingTexts } from '../messages/recovery.ts'
 
@@ -13,7 +13,7 @@
 
 <div class="missing">
   <Icon name={deviceIcon(missing.map(({ device }) => device))} size={22} />
-  <p><Said words={words[0]} /><small><Said words={words[1]} /></small></p>
+  <p><UserText words={words[0]} /><small><UserText words={words[1]} /></small></p>
   <button type="button" class="button line small" onclick={onask}>{forceClusterLabel(missing)}</button>
 </div>
 

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { linksAtOtherOrigins } from '../list/phone-links.ts'
-  import OnServer from '../list/KeeperOffer.svelte'
+  import KeeperOffer from '../list/KeeperOffer.svelte'
   import type { WaitReason, View, Action } from '../../view.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
@@ -58,7 +58,7 @@
       <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>
     {#if why === 'nobody' && onServer !== null}<div class="server">
-        <OnServer copy={onServer} isWaiting onkeep={(on) => onaction({ do: 'keep-on-server', on })} />
+        <KeeperOffer copy={onServer} isWaiting onkeep={(on) => onaction({ do: 'keep-on-server', on })} />
       </div>{/if}
   {/if}
 </div>

@@ -7,7 +7,7 @@ import type { Scenario } from './practice/scenario-steps.ts'
 import { Narrator, type Sentence } from './playback/narrator.ts'
 import type { ClusterFrame } from '../../shared/trace/types.ts'
 import type { PlaybackStop } from './source.ts'
-import { describeOpening, NARRATION } from './messages-text.ts'
+import { describeOpening, NARRATION } from './descriptions.ts'
 
 /** A scenario step that begins at most this long before a sentence is shown together with it. */
 const TOGETHER_MS: Millis = 40

@@ -3,7 +3,7 @@
   import type { Controls } from './controls.svelte.ts'
   import { SEEN_MS } from './missed-changes.svelte.ts'
   import type { ActivityEntry, ItemId } from '../../view.ts'
-  import Said from '../components/UserText.svelte'
+  import UserText from '../components/UserText.svelte'
   import { changeText } from '../messages/missed-changes.ts'
 
   let { item, news, controls, quiet }: { item: ItemId; news: ActivityEntry; controls: Controls; quiet: boolean } = $props()
@@ -23,7 +23,7 @@
 </script>
 
 <i class="edge" {@attach markSeenWhenVisible}></i>
-<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><Said words={changeText(news)} /></span></span>
+<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><UserText words={changeText(news)} /></span></span>
 
 <style>
   .edge {
