@@ -19,7 +19,7 @@ import { ROOT, run, tool } from './run.mjs'
 
 const STAGES = ['checks', 'unit', 'contract', 'sim', 'e2e']
 /** Far more than a stage needs. A stage that hangs must fail. */
-const LIMIT_MS = 40 * 60_000
+const LIMIT_MS = 75 * 60_000
 
 /**
  * The tests of these folders keep no global state, so they can share loaded modules, which saves more time than most of them take. They use

@@ -139,12 +139,12 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
     return { fixture, on: forced, member, newcomer }
   }
 
-  test('G9: a conflict is shown to the member that stored the log, not to a newcomer that fetched its state', async () => {
+  test('G9 G13: a conflict whose author is away is recorded once and shown on every connected page', async () => {
     const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     fixture.laptop.net.get('c')!.heal()
     await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isMoving))
     await fixture.pass(30_000)
-    expect([forced, member, newcomer].map(conflictTexts)).toEqual([[], ['soy milk'], []])
+    expect([forced, member, newcomer].map(conflictTexts)).toEqual([['soy milk'], ['soy milk'], ['soy milk']])
   })
 
   test('G9: a conflict is shown to the newcomer if the member stays away, and to the member when it returns', async () => {
