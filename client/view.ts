@@ -54,7 +54,7 @@ export interface ListScreen {
 export interface View {
   readonly list: ListView
   readonly me: Person
-  readonly fleet: ClusterView
+  readonly clusterView: ClusterView
   /** All current notices, in any order. The page shows the most important one (`foremost` in notices.ts). */
   readonly notices: readonly Notice[]
   /** How many tabs store an item's newest agreed change. Null if unknown. Computed on demand. */
@@ -169,7 +169,7 @@ export type Notice =
    */
   | { readonly is: 'read-along'; readonly missing: readonly Person[]; readonly needed: number }
   /** A peer is in the room, but no connection comes up. `unstored`: pending edits are lost when this tab closes. */
-  | { readonly is: 'apart'; readonly unstored?: true; readonly obstacle?: IceProblem }
+  | { readonly is: 'apart'; readonly unstored?: true; readonly iceProblem?: IceProblem }
   /** This browser has no WebRTC, or it is switched off. */
   | { readonly is: 'no-links'; readonly unstored?: true }
   /** On a practice list: the cluster panel of the person named `by` is injecting faults into this tab. */
@@ -288,7 +288,7 @@ export interface ClusterView {
   readonly inTouch: number
   readonly leader: TabId | null
   /** Why some tabs are connected only by relay or not at all, if known. */
-  readonly obstacle?: IceProblem | null
+  readonly iceProblem?: IceProblem | null
   /** The number of this tab's pending edits. */
   readonly sending: number
   /**

@@ -65,7 +65,7 @@ export function readOptions(command) {
   const [word, ...rest] = positionals
   if (word === undefined) return { program: 'main', args: [] }
   if (word === 'keep') {
-    // The folder of a server on this computer may be in use. "off" is meant for that server.
+    // `keep` defaults to its own folder, because a local server may have its folder open. It ignores KEEP=off, which is for that server.
     if (['', 'off'].includes(process.env.KEEP?.trim() ?? '')) process.env.KEEP = join(homedir(), '.flotilla', 'kept')
     return { program: 'keeper/main', args: rest }
   }

@@ -107,7 +107,7 @@ function plan(browsers, env) {
     const files = pureFiles()
     const options = ['--maxWorkers=2', ...SHARING, `--testTimeout=${10 * 60_000}`, ...files]
     const pure = beside(() => vitest(['unit'], options, env, { patient: true }))
-    // Begins before the end-to-end tests do. With `--bail` they may never run.
+    // Start the simulations now, to overlap them with the unit tests. With `--bail` they wait, because they may never be needed.
     if (stages.has('sim') && stages.has('e2e') && !cli.bail) void simBeside()
     const others = ['--maxWorkers=2', ...excluding(files)]
     const sum = add(await vitest(['unit'], others, { ...env, GALLERY: gallery }), await pure)

@@ -7,7 +7,7 @@ export const LIMITS = {
   items: 5_000,
   tombstones: 1_000,
   /** How many history events other than edits a list retains, and how much replaced text. */
-  pastDeeds: 2_000,
+  historyEvents: 2_000,
   pastText: 64 * 1024,
   /** How many open conflicts a list records, and how much text they may have. It also remembers this many closed ones. */
   conflicts: 1_000,

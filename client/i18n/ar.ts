@@ -46,7 +46,7 @@ const DID = {
   returned: 'الترك',
   restored: 'الاستعادة',
 } as const
-/** Before what was done to: "إضافة 3 عناصر". */
+/** Verbal nouns that precede an object, as in "إضافة 3 عناصر". */
 const DEED = {
   added: 'إضافة',
   edited: 'تعديل',
@@ -572,7 +572,7 @@ export const ar: Texts = {
     isHereToo: (who) => `${who} هنا أيضًا`,
   },
 
-  obstacles: {
+  iceProblems: {
     off: 'لا يوجد WebRTC في هذا المتصفح، أو أنه متوقف في الإعدادات.',
     hidden: 'لا يعطي هذا المتصفح الآخرين عنوانًا له. قد يكون السبب إعداد خصوصية أو إضافة أو VPN.',
     udp: (server) => `لا تصل إجابة عبر UDP من ${server}. ربما يحجبها جدار حماية.`,

@@ -580,7 +580,7 @@ export const de: Texts = {
     isHereToo: (who) => `${who} ist auch da`,
   },
 
-  obstacles: {
+  iceProblems: {
     off: 'Dieser Browser hat kein WebRTC, oder es ist abgeschaltet.',
     hidden: 'Dieser Browser nennt anderen keine eigene Adresse. Das kann an einer Einstellung, einer Erweiterung oder einem VPN liegen.',
     udp: (server) => `Von ${server} kommt keine Antwort über UDP. Vielleicht sperrt sie eine Firewall.`,

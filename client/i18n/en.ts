@@ -620,7 +620,7 @@ export const en = {
   },
 
   /** ICE problems: why a direct connection could not be established. */
-  obstacles: {
+  iceProblems: {
     off: 'This browser has no WebRTC, or a setting switches it off.',
     hidden: 'This browser tells others no address of its own. A privacy setting, an add-on or a VPN may be why.',
     udp: (server: string) => `No answer comes by UDP from ${server}. A firewall may block it.`,

@@ -568,7 +568,7 @@ export const es: Texts = {
     isHereToo: (who) => `${who} también está aquí`,
   },
 
-  obstacles: {
+  iceProblems: {
     off: 'Este navegador no tiene WebRTC o está desactivado.',
     hidden: 'Este navegador no da a otros ninguna dirección propia. Puede deberse a un ajuste de privacidad, una extensión o una VPN.',
     udp: (server) => `No llega respuesta por UDP de ${server}. Puede que un cortafuegos la bloquee.`,

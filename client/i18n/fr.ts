@@ -588,7 +588,7 @@ export const fr: Texts = {
     isHereToo: (who) => `${who} est là aussi`,
   },
 
-  obstacles: {
+  iceProblems: {
     off: 'Ce navigateur n’a pas WebRTC, ou un réglage le désactive.',
     hidden:
       'Ce navigateur ne donne aux autres aucune adresse à lui. Un réglage de confidentialité, une extension ou un VPN peut en être la cause.',

@@ -540,7 +540,7 @@ export const ja: Texts = {
     isHereToo: (who) => `${who}も開いています`,
   },
 
-  obstacles: {
+  iceProblems: {
     off: 'このブラウザには WebRTC がないか、設定で無効になっています。',
     hidden: 'このブラウザは自分のアドレスをほかに伝えません。プライバシー設定、拡張機能、VPN が原因かもしれません。',
     udp: (server) => `${server} から UDP の応答がありません。ファイアウォールが遮断しているのかもしれません。`,

@@ -10,7 +10,7 @@ import type { Missing } from './legacy-preview.ts'
 
 const CODE_LENGTH = 4
 
-type Open = Pick<OpenList, 'client' | 'pathTo' | 'obstacle' | 'faults'>
+type Open = Pick<OpenList, 'client' | 'pathTo' | 'iceProblem' | 'faults'>
 
 /**
  * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected although its peer link
@@ -77,7 +77,7 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
     inTouch: tabs.filter(({ reach }) => reach === 'up').length,
     // Without a majority, an old leader may still believe that it leads. The page then shows no leader.
     leader: (status.majority ? tabs.find(({ role }) => role === 'leader')?.id : null) ?? null,
-    obstacle: open.obstacle(),
+    iceProblem: open.iceProblem(),
     sending: status.pending,
     rests: isResting(open.client),
     mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),

@@ -23,7 +23,7 @@ const UNDO_MAX = 200
 const BULK_ADD_THRESHOLD = 20
 /** The maximum number of item texts quoted in a `left-alone` toast. */
 const NAMED_MAX = 3
-/** Toasts that the user did not cause. They do not replace a `left-alone` toast. */
+/** Toasts that the user did not cause. They must not hide a `left-alone` toast, which says that an action skipped some items. */
 const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken', 'given-back', 'renamed', 'unsure'])
 
 /** One undo step: commands in the order in which to submit them. */

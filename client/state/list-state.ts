@@ -201,14 +201,14 @@ export class ListState {
     return {
       list,
       me: this.#people.person(this.#me),
-      fleet: cluster,
+      clusterView: cluster,
       elsewhere: { others: this.#people.others(this.#me), onlyHere: this.#people.isOnlyHere },
       onServer: this.open.onServer.update(cluster.tabs, isLive),
       missed: this.#people.missed(this.#me, this.#browser.clock.wall()),
       notices: noticesOf({
         client,
         status,
-        fleet: cluster,
+        clusterView: cluster,
         now,
         withoutMajoritySince: isLive ? this.#majority.missingSince : null,
         isWithoutRoom: this.#isOverQuota,
@@ -224,9 +224,9 @@ export class ListState {
       }),
       goingOn: this.goingOn.view({
         status,
-        fleet: cluster,
+        clusterView: cluster,
         missing: missingTabs(this.#join.missing, this.#people, this.#me),
-        unledSince: this.#majority.missingSince,
+        leaderlessSince: this.#majority.missingSince,
         hasList: isLive,
         agreedAt: this.#agreedAt,
         now,

@@ -12,7 +12,7 @@ const TOO_FEW_AFTER_MS = 1_500
 export interface NoticeInput {
   readonly client: ListClientApi
   readonly status: Status
-  readonly fleet: ClusterView
+  readonly clusterView: ClusterView
   readonly now: number
   /** Since when there has been no majority, by the same clock as `now`. Null while there is one. */
   readonly withoutMajoritySince: number | null
@@ -34,8 +34,8 @@ export interface NoticeInput {
 }
 
 export function noticesOf(input: NoticeInput): readonly Notice[] {
-  const { obstacle } = input.fleet
-  const arriving = input.arriving.map((notice) => (notice.is === 'apart' && obstacle ? { ...notice, obstacle } : notice))
+  const { iceProblem } = input.clusterView
+  const arriving = input.arriving.map((notice) => (notice.is === 'apart' && iceProblem ? { ...notice, iceProblem } : notice))
   const notices = [...persistentNotices(input), ...arriving, ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is))]
   if (!isGuest(input.client)) return notices
   const byHttps = secureLink()
@@ -49,7 +49,7 @@ export function noticesOf(input: NoticeInput): readonly Notice[] {
 function persistentNotices({
   client,
   status,
-  fleet,
+  clusterView,
   now,
   withoutMajoritySince,
   isTooOld,
@@ -66,14 +66,14 @@ function persistentNotices({
   else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canRefetch(client), mends: isCloned(phase) })
   if (isWithoutRoom) notices.push({ is: 'no-room', lacks: hasList ? 'copy' : 'list' })
   else if (isFull || client.storageError === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
-  if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(fleet, status))
+  if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(clusterView, status))
   if (isTooOld || isBehind(client)) notices.push({ is: 'too-old' })
   if (heldBy !== null) notices.push({ is: 'lab', by: heldBy })
   return notices
 }
 
 function dismissibleNotices(input: NoticeInput): readonly Notice[] {
-  const { client, status, fleet, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = input
+  const { client, status, clusterView, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = input
   const notices: Notice[] = []
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
   if (isGuest(client) && !isWithoutRoom)
@@ -87,7 +87,7 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   if (hasTwin && !wasDismissed('twin')) notices.push({ is: 'twin' })
   if (unnamed === null || wasDismissed('opened')) return notices
   // A user who is alone with a list, or only with its keeper, needs no name.
-  const by = fleet.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
+  const by = clusterView.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
   if (!client.hadStored && !hasTwin) notices.push({ is: 'opened', me: unnamed, by: null })
   else if (by !== null) notices.push({ is: 'opened', me: unnamed, by })
   return notices

@@ -24,11 +24,11 @@ const RECONCILED_BY_OTHERS: DeviceBack = { who: null, me: true, changes: 0 }
 
 export interface RecoveryInput {
   readonly status: Status
-  readonly fleet: ClusterView
+  readonly clusterView: ClusterView
   /** For a tab without a copy: the voters that are not connected. */
   readonly missing: readonly Tab[]
   /** Since when no majority has been connected. Null while one is. */
-  readonly unledSince: number | null
+  readonly leaderlessSince: number | null
   readonly hasList: boolean
   readonly agreedAt: number | null
   readonly now: number
@@ -56,11 +56,11 @@ export class RecoveryState {
     this.#back = { who: people.ofSession(session), me: isSessionOf(me, session), changes: changes.length }
   }
 
-  view({ status, fleet, missing, unledSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView | null {
+  view({ status, clusterView, missing, leaderlessSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView | null {
     if (REPLICA.levels.max < UNION_LEVEL) return null
-    const lost = hasList ? fleet.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
+    const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
     // Shorter times without a majority are caused by elections and slow links.
-    const isLeaderless = status.leader === null && (status.majority || now - (unledSince ?? now) >= LEADERLESS_MS)
+    const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)
     const canForce = isLeaderless && this.#client.canForceNewCluster
     const isStuck = isLeaderless && (canForce || !status.majority)
     const isUnderWay = now - this.#pressedAt < IN_PROGRESS_MS && (isStuck || this.#client.isMoving)

@@ -34,7 +34,7 @@ export interface OpenList {
   /** Whether peer links to other tabs in the room come up. `impossible` if the browser has no WebRTC and found no other path. */
   reach(): Reach | 'impossible'
   /** The ICE problem that causes frames to be relayed or lost. Null if there is none, or if the cause is unknown. */
-  obstacle(this: void): IceProblem | null
+  iceProblem(this: void): IceProblem | null
   /** The path of frames to another tab: direct, or relayed by a peer or the server. */
   pathTo(this: void, tab: TabId): Exclude<PeerPath, 'near'>
   /** True if a tab of an older build was refused, and notified that it must reload. */
@@ -66,7 +66,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
   const { room, mesh, client, leave } = await openInTab(browser, opening, begin)
   opened = client
-  const obstacles = new IceDiagnostics(browser.clock, changed)
+  const diagnostics = new IceDiagnostics(browser.clock, changed)
   const requests = new KeepRequests({ clock: browser.clock, client, server: mesh, secret, stop: rememberedStop(room) })
   mesh.onKeepStatus = () => {
     requests.update()
@@ -82,10 +82,10 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     clock: browser.clock,
     faults,
     reach: () => reachOf(mesh),
-    obstacle() {
+    iceProblem() {
       const isApart = mesh.reach === 'apart' || mesh.links().some(({ tab, state }) => state === 'up' && isRelayed(mesh.pathTo(tab)))
       if (!isApart) return null
-      return supportsWebRtc() ? obstacles.diagnose(mesh.ice) : { is: 'off' }
+      return supportsWebRtc() ? diagnostics.diagnose(mesh.ice) : { is: 'off' }
     },
     pathTo: (tab) => {
       const path = mesh.pathTo(tab)

@@ -31,7 +31,7 @@
   $effect(keepFocus)
 
   /** In an idle tab, a blinking caret uses as much power as everything else together. */
-  const isIdle = $derived(screen?.at === 'list' && screen.view.fleet.rests === true)
+  const isIdle = $derived(screen?.at === 'list' && screen.view.clusterView.rests === true)
   $effect(() => document.body.style.setProperty('caret-animation', isIdle ? 'manual' : 'auto'))
 </script>
 

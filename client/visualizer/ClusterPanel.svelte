@@ -10,7 +10,7 @@
   const props: ClusterProps = $props()
   const { client } = getContext<() => OpenList | null>(OPEN_LIST)()!
   /** Re-evaluated on every `ClusterView` update, because the list may have switched to another cluster. */
-  let cluster = $derived(props.fleet && client.host)
+  let cluster = $derived(props.clusterView && client.host)
 </script>
 
 <Localized>

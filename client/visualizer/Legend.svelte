@@ -4,9 +4,9 @@
   import { legendKinds } from './messages.ts'
   import { messageLabel, votesLegend } from './descriptions.ts'
 
-  let { picture }: { picture: ClusterFrame } = $props()
+  let { frame }: { frame: ClusterFrame } = $props()
 
-  let votes = $derived(votesLegend(picture))
+  let votes = $derived(votesLegend(frame))
 </script>
 
 <p class="legend">
@@ -15,7 +15,7 @@
     <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--candidate)" stroke-width="2" /></svg>{votes.yes}</span>
     <span><svg viewBox="0 0 14 14"><path d="M12 7 2 12V2z" fill="none" stroke="var(--lost)" stroke-width="2" /></svg>{votes.no}</span>
   {:else}
-    {#each legendKinds(picture) as is (is)}
+    {#each legendKinds(frame) as is (is)}
       <span
         ><svg viewBox="0 0 14 14">
           {#if is === 'beat'}

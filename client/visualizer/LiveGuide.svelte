@@ -8,7 +8,7 @@
   import { REAL, displayModes, WORDS } from './descriptions.ts'
 
   interface Props {
-    fleet: ClusterView
+    clusterView: ClusterView
     shown: 'picture' | 'words'
     isLive: boolean
     /** This is a practice list, so the fault tools work on its tabs. */
@@ -20,7 +20,7 @@
     onsave: () => void
     onaction: (action: Action) => void
   }
-  let { fleet, shown = $bindable(), isLive, isPractice, isElected, onelection, onlive, onsave, onaction }: Props = $props()
+  let { clusterView, shown = $bindable(), isLive, isPractice, isElected, onelection, onlive, onsave, onaction }: Props = $props()
 </script>
 
 <section>
@@ -30,7 +30,7 @@
       <Icon name="close" />
     </button>
   </header>
-  <p><UserText words={leadershipText(fleet)} /></p>
+  <p><UserText words={leadershipText(clusterView)} /></p>
   <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>

@@ -28,7 +28,7 @@
   import Viewer from './Viewer.svelte'
   import { REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
 
-  let { fleet, ondrawn, table, whole, onaction }: ClusterProps = $props()
+  let { clusterView, ondrawn, table, whole, onaction }: ClusterProps = $props()
 
   const open = getContext<() => OpenList | null>(OPEN_LIST)()!
   const { clock } = open
@@ -39,12 +39,13 @@
   setAppearanceContext(
     (people) => new Map(people.map((id) => [id, knownPeople.get(id)?.flag ?? flagOf(id)])),
     (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
-    (node) => fleet.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
+    (node) => clusterView.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
   const source = new LiveSource(host, clock, participantOf, follow)
   const playhead = new Playhead(source)
   /** Null unless this is a practice list: other lists do not allow fault injection. */
-  const faults = open.faults === null ? null : new LiveFaults(open, () => fleet.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
+  const faults =
+    open.faults === null ? null : new LiveFaults(open, () => clusterView.tabs.find(({ me }) => me)?.person.name ?? '', clearFaults)
   onDestroy(() => {
     playhead.pause()
     faults?.end()
@@ -60,10 +61,10 @@
   /** The playhead's position when the user last jumped to the end. While it stays there, playback follows new events. */
   let end = $state(0)
   let isLive = $derived(playhead.at === end && !playhead.isPlaying)
-  let picture = $derived(playhead.picture)
-  let own = $derived(picture.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
+  let frame = $derived(playhead.frame)
+  let own = $derived(frame.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
   let isElected = $derived(lastElection(source.told) !== null)
-  let names = $derived(namesOf(source.film.crew, NARRATION))
+  let names = $derived(namesOf(source.timeline.crew, NARRATION))
 
   goLive()
 
@@ -82,12 +83,12 @@
   function onactions(deeds: readonly UserAction[]): void {
     source.do(deeds)
     goLive()
-    faults?.set(source.film.frameAt(source.film.ends))
+    faults?.set(source.timeline.frameAt(source.timeline.ends))
   }
 
   /** Called when the users of these nodes have cleared the faults injected into their tabs. */
   function clearFaults(nodes: readonly NodeId[]): void {
-    const deeds = actionsToClearFaults(nodes, source.film.frameAt(source.film.ends))
+    const deeds = actionsToClearFaults(nodes, source.timeline.frameAt(source.timeline.ends))
     if (deeds.length > 0) onactions(deeds)
   }
 
@@ -99,7 +100,7 @@
   }
 
   function save(): void {
-    const { recording } = source.film
+    const { recording } = source.timeline
     saveAsFile(REAL.saved, writeRecording(anonymizeRecording(recording)), '.json')
   }
 
@@ -111,7 +112,7 @@
   function participantOf(node: NodeId): Participant {
     const known = host.routes.personOf(node)
     // The person behind a closed tab may still be known from another of their tabs.
-    const tab = fleet.tabs.find((one) => nodeOf(one) === node) ?? fleet.tabs.find(({ person }) => person.id === known?.id)
+    const tab = clusterView.tabs.find((one) => nodeOf(one) === node) ?? clusterView.tabs.find(({ person }) => person.id === known?.id)
     const id = tab?.person.id ?? known?.id ?? personOf.get(node) ?? node
     personOf.set(node, id)
     if (tab !== undefined && knownPeople.get(id) !== tab.person) knownPeople.set(id, tab.person)
@@ -122,33 +123,33 @@
 
   /** Closed tabs keep their number and colour, too. */
   function boatOf(node: NodeId, person: Person | undefined): TabBadge | undefined {
-    return person && (fleet.tabs.find((tab) => nodeOf(tab) === node)?.boat ?? fleet.boatOf?.(node, person))
+    return person && (clusterView.tabs.find((tab) => nodeOf(tab) === node)?.boat ?? clusterView.boatOf?.(node, person))
   }
 
   /** Numbers a person's tabs as the narration does. Null if the person has only one. */
   function nameOf(tab: Tab): string | null {
     const node = nodeOf(tab)
-    const own = source.film.crew.filter(({ person }) => person === tab.person.id)
+    const own = source.timeline.crew.filter(({ person }) => person === tab.person.id)
     if (node === null || own.length < 2) return null
     return tab.me ? `${names(node)}, ${REAL.thisTab}` : names(node)
   }
 
   function drawn(tab: Tab): DrawnNode | undefined {
     const node = nodeOf(tab)
-    return picture.nodes.find(({ id }) => id === node)
+    return frame.nodes.find(({ id }) => id === node)
   }
 
   /** The tab of a node. Builds a stand-in for a tab that has left the list since the displayed frame. */
   function tabOf({ id, state }: DrawnNode): Tab | null {
-    const tab = fleet.tabs.find((one) => nodeOf(one) === id)
+    const tab = clusterView.tabs.find((one) => nodeOf(one) === id)
     const person = knownPeople.get(personOf.get(id) ?? '')
     if (tab !== undefined || person === undefined || state === 'gone') return tab ?? null
-    const mine = fleet.tabs.some(({ me, person: one }) => me && one.id === person.id)
+    const mine = clusterView.tabs.some(({ me, person: one }) => me && one.id === person.id)
     const where = { id, code: id.slice(0, CODE_LENGTH), device: null, me: false, mine, lastHere: null, way: 'straight' } as const
     return { ...where, person, role: 'follower', voter: true, reach: 'up', term: null, log: null }
   }
 
-  let then = $derived(clusterViewAt(picture, fleet, tabOf))
+  let then = $derived(clusterViewAt(frame, clusterView, tabOf))
   // svelte-ignore state_referenced_locally: it is always the same function.
   ondrawn(() => then)
 
@@ -160,7 +161,7 @@
 
 {#snippet log(tab: Tab)}
   {@const node = drawn(tab)}
-  {#if node !== undefined}<LogStrip {node} {picture} />{/if}
+  {#if node !== undefined}<LogStrip {node} {frame} />{/if}
 {/snippet}
 
 {#if !whole}
@@ -189,7 +190,7 @@
   <p>{REAL.earlier}</p>{/snippet}
 {#snippet guide()}
   <LiveGuide
-    fleet={then}
+    clusterView={then}
     bind:shown
     {isLive}
     isPractice={faults !== null}

@@ -5,7 +5,7 @@
   import { stripOf } from './log-cells.ts'
   import { describeEntry, TABLE } from './descriptions.ts'
 
-  let { node, picture }: { node: DrawnNode; picture: ClusterFrame } = $props()
+  let { node, frame }: { node: DrawnNode; frame: ClusterFrame } = $props()
 
   const TERM_COLOURS = 6
   const REM = 16
@@ -14,7 +14,7 @@
   let strip = $derived(stripOf(node, width / REM))
 
   function storedBy(index: Index, cell: Cell): number {
-    return picture.nodes.filter(({ log }) => log.cells[index - log.first]?.term === cell.term).length
+    return frame.nodes.filter(({ log }) => log.cells[index - log.first]?.term === cell.term).length
   }
 </script>
 
@@ -31,7 +31,7 @@
         class:told={cell.cell.text !== ''}
         class:begins={cell.begins}
         style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
-        title={describeEntry(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), picture.nodes.length)}
+        title={describeEntry(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), frame.nodes.length)}
       >
         <span>{cell.begins ? `${TABLE.term} ${cell.cell.term}` : cell.cell.term}</span>{#if cell.cell.text !== ''}<span class="text"
             >{cell.cell.text}</span

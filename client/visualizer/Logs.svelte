@@ -12,13 +12,13 @@
   import { logOf } from './log-cells.ts'
   import { roleName, NARRATION, TABLE } from './descriptions.ts'
 
-  let { crew, picture }: { crew: readonly Participant[]; picture: ClusterFrame } = $props()
+  let { crew, frame }: { crew: readonly Participant[]; frame: ClusterFrame } = $props()
 
   let nameOf = $derived(namesOf(crew, NARRATION))
   const flagsOf = getFlagsContext()
   let flags = $derived(flagsOf(crew.map(({ person }) => person)))
   let flagOf = $derived(new Map(crew.map(({ node, person }) => [node, flags.get(person)!])))
-  let parts = $derived(partsOf(picture).map((part) => part.map((id) => picture.nodes.find((node) => node.id === id)!)))
+  let parts = $derived(partsOf(frame).map((part) => part.map((id) => frame.nodes.find((node) => node.id === id)!)))
 
   /** Splits the tab number off a name, so that the number stays visible when the name is truncated. */
   const parted = (name: string): readonly string[] => name.split(/(?= \d+$)/)
@@ -54,7 +54,7 @@
           <td class="number">{logOf(node)?.commitIndex ?? CLUSTER.unknown}</td>
         </tr>
         <tr aria-hidden="true">
-          <td colspan="5" class="log"><LogStrip {node} {picture} /></td>
+          <td colspan="5" class="log"><LogStrip {node} {frame} /></td>
         </tr>
       </tbody>
     {/each}

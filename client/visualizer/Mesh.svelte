@@ -21,7 +21,7 @@
 
   interface Props {
     crew: readonly Participant[]
-    picture: ClusterFrame
+    frame: ClusterFrame
     moving: boolean
     /** The selected nodes. Null disables selection. */
     chosen: ReadonlySet<NodeId> | null
@@ -29,7 +29,7 @@
     own: NodeId | null
     onchoose: (node: NodeId) => void
   }
-  let { crew, picture, moving, chosen, own, onchoose }: Props = $props()
+  let { crew, frame, moving, chosen, own, onchoose }: Props = $props()
 
   const id = $props.id()
   const ANIMATION_MS = 400
@@ -42,9 +42,9 @@
   const isKeeper = getKeepersContext()
   let hues = $derived(huesOf(crew))
   // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which avoids recomputing it.
-  let layout = $derived(JSON.stringify([picture.nodes.map(({ id }) => id), partsOf(picture)]))
+  let layout = $derived(JSON.stringify([frame.nodes.map(({ id }) => id), partsOf(frame)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])
-  let crowded = $derived(isLargeCluster(picture.nodes.length))
+  let crowded = $derived(isLargeCluster(frame.nodes.length))
   let places = $derived(
     crowded
       ? largeClusterPlaces(parts, room)
@@ -58,7 +58,7 @@
   let radius = $derived(crowded ? largeClusterRadius(places, room) : nodeRadius(room))
   const sizes = $state<Record<NodeId, Space>>({})
   let notable = $derived(
-    JSON.stringify(picture.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
+    JSON.stringify(frame.nodes.filter(({ id, role, state }) => id === own || (role === 'leader' && state === 'up')).map(({ id }) => id)),
   )
   let isParted = $derived(parts.length > 1)
   let sides = $derived(
@@ -67,7 +67,7 @@
       : sidesOf(places, isParted, room, sizes),
   )
   /** In a large cluster, draws only the informative edges: the full mesh would hide them. */
-  let ways = $derived(edgesOf(picture).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
+  let ways = $derived(edgesOf(frame).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
 
   const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
   let seen = { layout: '', width: 0 }
@@ -90,7 +90,7 @@
 </script>
 
 <div class="mesh" role="group" aria-labelledby={id} bind:clientWidth={width} bind:clientHeight={height}>
-  <span {id} hidden><UserText words={outline(picture, nameOf)} /></span>
+  <span {id} hidden><UserText words={outline(frame, nameOf)} /></span>
   {#if width > 0}
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
       {#if isParted}<PartitionLine {room} reef={partitionAxisOf(room)} />{/if}
@@ -100,10 +100,10 @@
         <line class="way {is}" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
       {/each}
     </svg>
-    {#each picture.nodes as node (node.id)}
+    {#each frame.nodes as node (node.id)}
       <MeshNode
         {node}
-        {picture}
+        {frame}
         {nameOf}
         shown={node.id === own ? `${nameOf(node.id)}, ${REAL.you}` : nameOf(node.id)}
         called={node.id === own ? `${nameOf(node.id)}, ${REAL.thisTab}` : nameOf(node.id)}
@@ -120,7 +120,7 @@
         onchoose={() => onchoose(node.id)}
       />
     {/each}
-    <Messages {picture} {placeOf} {room} {radius} />
+    <Messages {frame} {placeOf} {room} {radius} />
   {/if}
 </div>
 

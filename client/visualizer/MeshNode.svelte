@@ -13,7 +13,7 @@
 
   interface Props {
     node: DrawnNode
-    picture: ClusterFrame
+    frame: ClusterFrame
     nameOf: (id: NodeId) => string
     /** Accessible name: the node's name plus any qualifier, such as "this tab". */
     called: string
@@ -39,7 +39,7 @@
   }
   let {
     node,
-    picture,
+    frame,
     nameOf,
     called,
     shown,
@@ -62,17 +62,17 @@
 
   const id = $props.id()
   let side = $derived<Side>(given ?? { at: place.y > room.height / 2 ? 'above' : 'below', lean: 0, isCrossed: true })
-  let is = $derived(shapeOf(node, picture))
+  let is = $derived(shapeOf(node, frame))
   let leads = $derived(is === 'leader' || is === 'old')
   let ring = $derived(radius + Math.min(5, radius * 0.27))
   let around = $derived(2 * Math.PI * ring)
   let left = $derived(
     node.deadline === null || node.state !== 'up' || node.role !== 'follower'
       ? null
-      : Math.min(1, Math.max(0, (node.deadline - picture.at) / Math.max(1, node.deadline - node.timerSince))),
+      : Math.min(1, Math.max(0, (node.deadline - frame.at) / Math.max(1, node.deadline - node.timerSince))),
   )
   let box = $derived(radius + 14)
-  let words = $derived(nodeStatus(node, picture, nameOf))
+  let words = $derived(nodeStatus(node, frame, nameOf))
   /** Aligns the label's text towards the node. */
   let align = $derived(
     side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
@@ -144,10 +144,10 @@
     bind:clientWidth={wide}
     bind:clientHeight={high}
     ><b bind:clientWidth={nameWide}><UserText words={shown} /></b>{#if !crowded}<span class="role"
-        ><UserText words={isNarrow(room) ? briefNodeStatus(node, picture, nameOf) : words} /></span
+        ><UserText words={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : words} /></span
       >{/if}</span
   >
-  <span {id} hidden><UserText words="{called}, {moving ? nodeStatusWhilePlaying(node, picture, nameOf) : words}" /></span>
+  <span {id} hidden><UserText words="{called}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : words}" /></span>
 </button>
 
 <style>

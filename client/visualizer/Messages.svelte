@@ -10,12 +10,12 @@
   import { kindOf, type MessageKind } from './messages.ts'
 
   interface Props {
-    picture: ClusterFrame
+    frame: ClusterFrame
     placeOf: (id: NodeId) => Place
     room: Space
     radius: number
   }
-  let { picture, placeOf, room, radius }: Props = $props()
+  let { frame, placeOf, room, radius }: Props = $props()
 
   /** The fraction of its path that a lost message travels before it disappears, and the time that takes. */
   const LOST = { share: 0.45, ms: 20 }
@@ -33,7 +33,7 @@
     readonly lost: boolean
   }
 
-  let drawn = $derived(picture.flights.map((flight) => draw(flight, picture.at)))
+  let drawn = $derived(frame.flights.map((flight) => draw(flight, frame.at)))
 
   function draw(flight: Flight, at: number): Drawn {
     const [from, to] = [placeOf(flight.from), placeOf(flight.to)]

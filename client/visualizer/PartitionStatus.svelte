@@ -5,17 +5,17 @@
   import { partsOf } from './layout.ts'
   import { editStatus, quoted, describeSide } from './descriptions.ts'
 
-  let { picture }: { picture: ClusterFrame } = $props()
+  let { frame }: { frame: ClusterFrame } = $props()
 
   const EDITS = 2
 
-  let parts = $derived(partsOf(picture))
+  let parts = $derived(partsOf(frame))
   let sides = $derived(
     parts.slice(0, 2).map((part, nth) => {
       // With more than two parts, all but the first are drawn on the second side.
       const ids = nth === 0 ? part : parts.slice(1).flat()
-      const edits: readonly Edit[] = picture.edits.filter(({ askedOf }) => ids.includes(askedOf)).slice(-EDITS)
-      return { words: parts.length > 1 ? describeSide(picture, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
+      const edits: readonly Edit[] = frame.edits.filter(({ askedOf }) => ids.includes(askedOf)).slice(-EDITS)
+      return { words: parts.length > 1 ? describeSide(frame, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
     }),
   )
 </script>

@@ -35,7 +35,7 @@
   onDestroy(() => run.close())
 
   let { chapter, offers } = $derived(run)
-  let over = $derived(chapter.isLast && !playhead.hasNews && isSettledCluster(playhead.picture))
+  let over = $derived(chapter.isLast && !playhead.hasNews && isSettledCluster(playhead.frame))
   $effect(() => {
     if (source.isReady && chapter.isLast) untrack(onfinish)
   })
@@ -54,7 +54,7 @@
     onnext={() => run.next()}
     quiet={chapter.isLast || offers.some(({ done }) => !done)}
     {over}
-    clock={(at) => seconds(at - source.film.begins)}
+    clock={(at) => seconds(at - source.timeline.begins)}
   >
     {#snippet guide()}
       <Guide
@@ -63,7 +63,7 @@
         text={chapter.text}
         {offers}
         {over}
-        time={seconds(playhead.at - source.film.begins)}
+        time={seconds(playhead.at - source.timeline.begins)}
         isMoving={playhead.runs !== 'no'}
         speed={{ isFull: playhead.isFast, toggle: () => (playhead.isFast = !playhead.isFast) }}
         {finished}
@@ -73,7 +73,7 @@
         {onagain}
         {onopen}
         {onowntabs}
-        onsave={() => saveAsFile(FILES.saved, writeRecording(source.film.recording))}
+        onsave={() => saveAsFile(FILES.saved, writeRecording(source.timeline.recording))}
       />
     {/snippet}
   </Viewer>

@@ -21,14 +21,14 @@
   playhead.reveal(false)
   onDestroy(() => playhead.pause())
 
-  const clock = (at: number): string => seconds(at - source.film.begins)
+  const clock = (at: number): string => seconds(at - source.timeline.begins)
 </script>
 
 <Viewer {source} {playhead} place="window" {shown} {clock} over={!playhead.hasNews}>
   {#snippet guide()}
     <section aria-label={FILES.recording}>
       <h1 dir="auto" translate="no">{name}</h1>
-      <p>{FILES.about(source.film.crew.length, seconds(source.film.ends - source.film.begins))}</p>
+      <p>{FILES.about(source.timeline.crew.length, seconds(source.timeline.ends - source.timeline.begins))}</p>
       <button type="button" class="button line small" onclick={onclose}>{FILES.back}</button>
     </section>
   {/snippet}

@@ -9,12 +9,12 @@
   import { NARRATION, seconds, WORDS } from './descriptions.ts'
 
   interface Props {
-    film: RecordingTimeline
+    timeline: RecordingTimeline
     /** The time up to which the recording is complete. A change recomputes the lanes. */
     until: number
     playhead: Playhead
   }
-  let { film, until, playhead }: Props = $props()
+  let { timeline, until, playhead }: Props = $props()
 
   const TOP = 25
   const LANE = 15
@@ -22,28 +22,28 @@
   const CHAR_WIDTH_PX = 8
 
   let width = $state(0)
-  let nameOf = $derived(namesOf(film.crew, NARRATION))
-  let lanes = $derived(laneSpans(film, until))
-  let marks = $derived(marksOf(film, until).filter(({ at }) => at <= playhead.seen))
+  let nameOf = $derived(namesOf(timeline.crew, NARRATION))
+  let lanes = $derived(laneSpans(timeline, until))
+  let marks = $derived(marksOf(timeline, until).filter(({ at }) => at <= playhead.seen))
   /** Reads `until` for reactivity: the timeline grows but stays the same object. */
-  let edits = $derived(until >= film.begins ? editMarks(film) : [])
-  let laneOf = $derived(new Map(film.crew.map(({ node }, lane) => [node, lane])))
-  let ruler = $derived(rulerOf(film.begins, playhead.seen, width))
-  let height = $derived(TOP + LANE * film.crew.length - 6)
+  let edits = $derived(until >= timeline.begins ? editMarks(timeline) : [])
+  let laneOf = $derived(new Map(timeline.crew.map(({ node }, lane) => [node, lane])))
+  let ruler = $derived(rulerOf(timeline.begins, playhead.seen, width))
+  let height = $derived(TOP + LANE * timeline.crew.length - 6)
 
-  const x = (at: number): number => ((Math.min(at, ruler.to) - film.begins) / (ruler.to - film.begins)) * width
+  const x = (at: number): number => ((Math.min(at, ruler.to) - timeline.begins) / (ruler.to - timeline.begins)) * width
 </script>
 
 <ol>
-  {#each film.crew as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
+  {#each timeline.crew as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
 </ol>
 <!-- Time runs to the right in every language. -->
 <div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">
   <svg viewBox="0 0 {Math.max(1, width)} {height}" aria-hidden="true">
     {#each ruler.ticks as at (at)}
       <path class="grid" d="M{x(at)} 16V{height}" />
-      <text x={x(at)} y="10" text-anchor={at === film.begins ? 'start' : 'middle'}
-        >{at === film.begins ? '0' : `${+((at - film.begins) / 1_000).toFixed(2)} s`}</text
+      <text x={x(at)} y="10" text-anchor={at === timeline.begins ? 'start' : 'middle'}
+        >{at === timeline.begins ? '0' : `${+((at - timeline.begins) / 1_000).toFixed(2)} s`}</text
       >
     {/each}
     {#each marks as { at, words }, nth (nth)}
@@ -67,8 +67,8 @@
   <input
     type="range"
     aria-label={WORDS.moment}
-    aria-valuetext={seconds(playhead.toldAt - film.begins)}
-    min={film.begins}
+    aria-valuetext={seconds(playhead.toldAt - timeline.begins)}
+    min={timeline.begins}
     max={ruler.to}
     step="any"
     value={playhead.toldAt}

@@ -8,16 +8,16 @@
   import { TOOLS } from './descriptions.ts'
 
   interface Props {
-    picture: ClusterFrame
+    frame: ClusterFrame
     chosen: ReadonlySet<NodeId>
     /** Whether the toolbar is expanded. On a phone it then appears at the bottom. */
     open: boolean
     without: readonly ToolIconName[]
     onactions: (deeds: readonly UserAction[]) => void
   }
-  let { picture, chosen, open, without, onactions }: Props = $props()
+  let { frame, chosen, open, without, onactions }: Props = $props()
 
-  let tools = $derived(toolsFor(picture, chosen))
+  let tools = $derived(toolsFor(frame, chosen))
   let ofBoats = $derived(tools.ofBoats.filter(({ sign }) => !without.includes(sign)))
   let bar: HTMLElement
   /** Roving tabindex: the button that Tab reaches. Arrow keys move to the others. */

@@ -67,8 +67,8 @@
   const chosen = new SvelteSet<NodeId>()
   let isToolsOpen = $state(false)
   let root: HTMLElement
-  let picture = $derived(playhead.picture)
-  let crew = $derived(source.film.crew)
+  let frame = $derived(playhead.frame)
+  let crew = $derived(source.timeline.crew)
   /** While playback animates, screen readers announce only the sentences, not each frame. */
   let isMoving = $derived(playhead.runs !== 'no')
   let isFlying = $derived(playhead.isFast && playhead.isPlaying)
@@ -108,12 +108,12 @@
         <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{clock(playhead.at)}</span>
         <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
       </div>
-      <div class="legend"><Legend {picture} /></div>
-      <PartitionStatus {picture} />
+      <div class="legend"><Legend {frame} /></div>
+      <PartitionStatus {frame} />
       <div class="chart">
-        <Mesh {crew} {picture} moving={isMoving} chosen={onactions === undefined ? null : chosen} {own} onchoose={choose} />
+        <Mesh {crew} {frame} moving={isMoving} chosen={onactions === undefined ? null : chosen} {own} onchoose={choose} />
       </div>
-      {#if onactions !== undefined}<Tools {picture} {chosen} open={isToolsOpen} {without} {onactions} />{/if}
+      {#if onactions !== undefined}<Tools {frame} {chosen} open={isToolsOpen} {without} {onactions} />{/if}
     {/if}
   </section>
   <div class="run">
@@ -132,9 +132,9 @@
       {@render said(isFlying ? (playhead.told.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
     </p>
   </div>
-  {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {picture} /></section>{/if}
+  {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {frame} /></section>{/if}
   {#if place === 'window'}
-    <section class="time" aria-label={WORDS.timeline}><Timeline film={source.film} until={source.until} {playhead} /></section>
+    <section class="time" aria-label={WORDS.timeline}><Timeline timeline={source.timeline} until={source.until} {playhead} /></section>
   {/if}
 </section>
 

@@ -40,18 +40,18 @@ export class Playhead {
   /** The sentence of the last stop reached. */
   #currentSentence: Pick<Sentence, 'at' | 'text'> | null = null
   #gap: Span | null = null
-  #frame = 0
+  #animationFrame = 0
   #drawnAt = 0
 
   constructor(source: Source) {
     this.#source = source
-    this.#at = source.film.begins
+    this.#at = source.timeline.begins
     this.#seen = this.#at
   }
 
-  readonly picture = $derived.by((): ClusterFrame => {
+  readonly frame = $derived.by((): ClusterFrame => {
     void this.#source.until
-    return this.#source.film.frameAt(this.#at)
+    return this.#source.timeline.frameAt(this.#at)
   })
 
   get at(): Millis {
@@ -111,7 +111,7 @@ export class Playhead {
   }
 
   pause(): void {
-    cancelAnimationFrame(this.#frame)
+    cancelAnimationFrame(this.#animationFrame)
     this.#runs = 'no'
   }
 
@@ -150,7 +150,7 @@ export class Playhead {
   go(at: Millis): void {
     this.pause()
     this.#gap = null
-    this.#at = Math.min(this.#seen, Math.max(this.#source.film.begins, at))
+    this.#at = Math.min(this.#seen, Math.max(this.#source.timeline.begins, at))
     this.#stop = Math.max(
       0,
       this.#source.stops.findLastIndex((stop) => stop.at <= this.#at),
@@ -215,11 +215,11 @@ export class Playhead {
   }
 
   #run(how: 'to-next' | 'on'): void {
-    cancelAnimationFrame(this.#frame)
+    cancelAnimationFrame(this.#animationFrame)
     this.#runs = how
     this.#drawnAt = performance.now()
     this.#source.want(this.#at)
-    this.#frame = requestAnimationFrame((now) => this.#draw(now))
+    this.#animationFrame = requestAnimationFrame((now) => this.#draw(now))
   }
 
   #draw(now: number): void {
@@ -227,7 +227,7 @@ export class Playhead {
     this.#drawnAt = now
     const to = Math.min(this.#at + passed * this.#speed(), this.#source.until)
     if (this.#advance(to) || (this.#source.isWhole === true && to >= this.#source.until)) return this.pause()
-    this.#frame = requestAnimationFrame((next) => this.#draw(next))
+    this.#animationFrame = requestAnimationFrame((next) => this.#draw(next))
   }
 
   /** Advances to a time through all stops before it. Returns true if playback ends at one of them. */
@@ -244,18 +244,18 @@ export class Playhead {
   /** Playback speed, in milliseconds of recording per real millisecond. */
   #speed(): number {
     if (this.isFast) return 1
-    const latencies = this.picture.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
+    const latencies = this.frame.flights.map(({ left, arrives }) => (arrives === null ? LOST_MS : arrives - left))
     if (latencies.length > 0) {
       this.#gap = null
       return Math.max(SHORTEST_MS, Math.min(...latencies)) / SHOWN_MS
     }
     if (this.#gap === null || this.#gap.to <= this.#at) this.#gap = { from: this.#at, to: this.#endOfGap() }
-    const hasLeader = this.picture.nodes.some(({ role, state }) => role === 'leader' && state === 'up')
+    const hasLeader = this.frame.nodes.some(({ role, state }) => role === 'leader' && state === 'up')
     return Math.max(SHORTEST_MS, this.#gap.to - this.#gap.from) / (hasLeader ? SHOWN_MS : LEADERLESS_GAP_MS)
   }
 
   #endOfGap(): Millis {
-    const next = this.#source.film.events.find((event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0)
+    const next = this.#source.timeline.events.find((event) => event.at > this.#at && event.is === 'turn' && event.said.length > 0)
     return next?.at ?? this.#source.until
   }
 }

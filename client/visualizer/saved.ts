@@ -7,16 +7,16 @@ import type { Source, PlaybackStop } from './source.ts'
 import { RecordingTranscript } from './transcript.ts'
 
 export class SavedSource implements Source {
-  readonly film: RecordingTimeline
+  readonly timeline: RecordingTimeline
   readonly until: Millis
   readonly told: readonly Sentence[]
   readonly stops: readonly PlaybackStop[]
   readonly isWhole = true
 
   constructor(recording: Recording) {
-    this.film = new RecordingTimeline(recording)
-    this.until = this.film.ends
-    const story = new RecordingTranscript(this.film, null)
+    this.timeline = new RecordingTimeline(recording)
+    this.until = this.timeline.ends
+    const story = new RecordingTranscript(this.timeline, null)
     story.read()
     const { told, stops } = story.until(this.until)
     this.told = told

@@ -5,7 +5,7 @@ import type { Sentence } from './playback/narrator.ts'
 
 export interface Source {
   /** Grows in place, and is replaced by a new object if the past changes. */
-  readonly film: RecordingTimeline
+  readonly timeline: RecordingTimeline
   /** The time up to which the timeline is complete. A rune, so that views update with it. */
   readonly until: Millis
   /** All times with something new to read, in order. The first is the start of the timeline. */

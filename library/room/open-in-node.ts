@@ -31,8 +31,8 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
     async open(about, begin) {
       const signalingOptions =
         typeof server === 'string'
-          ? { introduceBy: signalingAt(url, ports.clock), isInServer: false }
-          : { introduceBy: (request: JoinRequest) => localSignaling(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
+          ? { signalingFor: signalingAt(url, ports.clock), isInServer: false }
+          : { signalingFor: (request: JoinRequest) => localSignaling(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
       const start: StartMember = (storage, onFailure) =>
         ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure, opening: storage }, begin)
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))

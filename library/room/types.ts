@@ -52,7 +52,7 @@ export type Person<Me> = Frozen<Me> & { readonly id: string; readonly isMe: bool
 
 /** What the room needs before commands can be agreed. A missing leader is reported after one second. */
 export type Waiting =
-  /** There is no majority until some of these people return, or a member calls `pressForceNewCluster`. */
+  /** There is no majority until some of these people return, or a member calls `goOn`. */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }

@@ -17,7 +17,7 @@ export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headle
 interface ServerMemberOptions
   extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows'>, Pick<HeadlessPorts, 'onFailure'> {
   readonly opening: OpenPorts
-  readonly introduceBy: (request: JoinRequest) => OpenSignaling
+  readonly signalingFor: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
   readonly isInServer: boolean
   /** True for a keeper, which persists everything and is long-lived. */
@@ -34,7 +34,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
 
   /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
   static async open<L extends HeadlessClient & RunningMember>(
-    { opening, introduceBy, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
+    { opening, signalingFor, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
     begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
@@ -45,7 +45,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
         ...rest,
         ports,
         newTab: ({ signalKey }) => generateKeeperId(signalKey, crypto.getRandomValues(new Uint8Array(12)), !isInServer),
-        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock: ports.clock, introduceBy, isInServer }),
+        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock: ports.clock, signalingFor, isInServer }),
         watch: () => () => {},
         build: BUILD,
         device: 'server',

@@ -29,7 +29,7 @@ export async function serveList(
   beforeLoad()
   const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
-  list = await ServerMember.open({ ...common, opening, secret, introduceBy: signalingFor, isInServer }, (options, changed) =>
+  list = await ServerMember.open({ ...common, opening, secret, signalingFor, isInServer }, (options, changed) =>
     ListClient.open(options, () => {
       changed()
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.

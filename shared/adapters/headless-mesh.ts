@@ -10,7 +10,7 @@ import type { OpenSignaling, OpenChannel } from '../mesh/types.ts'
 
 interface Options {
   readonly clock: Clock
-  readonly introduceBy: (request: JoinRequest) => OpenSignaling
+  readonly signalingFor: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */
   readonly isInServer: boolean
   /** For tests whose tabs have direct links. */
@@ -18,9 +18,9 @@ interface Options {
 }
 
 /** Calls `keyedMesh` with the adapters for Node. */
-export function openHeadlessMesh(tab: TabId, keys: ListKeys, { introduceBy, ...options }: Options): Mesh {
+export function openHeadlessMesh(tab: TabId, keys: ListKeys, { signalingFor, ...options }: Options): Mesh {
   const token = createSecret(crypto.getRandomValues(new Uint8Array(16)))
-  const introduce = introduceBy({ room: keys.room, tab, token })
+  const introduce = signalingFor({ room: keys.room, tab, token })
   return keyedMesh({
     openChannel: neverOpens,
     ...options,

@@ -91,7 +91,7 @@ export class ListHistory {
     this.#remember(begun === null ? event : { ...event, was: this.#drop(begun).was })
     // Texts have their own budget. Otherwise unticking a long list would evict them all.
     while (this.#used.text > LIMITS.pastText) this.#evictOldest('text')
-    while (this.#used.other > LIMITS.pastDeeds) this.#evictOldest('other')
+    while (this.#used.other > LIMITS.historyEvents) this.#evictOldest('other')
   }
 
   /** Drops the history of an item that the list no longer has. */
@@ -176,7 +176,7 @@ export class ListHistory {
       if (event === null) return null
       past.#remember(event)
     }
-    return past.#used.text <= LIMITS.pastText && past.#used.other <= LIMITS.pastDeeds ? past : null
+    return past.#used.text <= LIMITS.pastText && past.#used.other <= LIMITS.historyEvents ? past : null
   }
 }
 

@@ -23,14 +23,11 @@ interface TabPosition {
  * The cluster to switch to, or null to stay. Among clusters with a leader the lowest id wins, so that all tabs move in the same direction.
  * A leaderless tab switches to any cluster that has a leader.
  */
-export function chooseCluster(
-  { cluster, leaderlessFor: unledFor, isAdmitted }: TabPosition,
-  withLeader: readonly ClusterId[],
-): ClusterId | null {
+export function chooseCluster({ cluster, leaderlessFor, isAdmitted }: TabPosition, withLeader: readonly ClusterId[]): ClusterId | null {
   const least = withLeader.filter((other) => other !== cluster).toSorted()[0]
   if (least === undefined || cluster === null) return null
-  if (unledFor === 0) return least < cluster ? least : null
-  return unledFor >= LEADERLESS_MS || !isAdmitted ? least : null
+  if (leaderlessFor === 0) return least < cluster ? least : null
+  return leaderlessFor >= LEADERLESS_MS || !isAdmitted ? least : null
 }
 
 /**

@@ -119,7 +119,7 @@ async function readSentTotals(): Promise<SentTotals> {
  * leader's browser is killed.
  */
 export async function firstEdits(closings: number, dist: string): Promise<Figures> {
-  // Each takes half a minute.
+  // A round takes half a minute, so there are fewer rounds than closings.
   const rounds = Math.ceil(closings / 4)
   let server = await startServer({ port: 0, dist })
   const { port } = server

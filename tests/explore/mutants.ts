@@ -23,7 +23,7 @@ export interface ModelMutant {
 
 const raft = (file: Parameters<typeof inFile>[0], find: string, replace: string): Patch => inFile(file)(find, replace)
 
-const ACK_OF_OWN_STEP = raft('saves', 'return inFlight?.number ?? null', 'return null')
+const ACK_OF_OWN_STEP = raft('persistence', 'return inFlight?.number ?? null', 'return null')
 const OWN_VOTE_AT_ONCE = raft(
   'election',
   'const ownVote = saves.durable.term === currentTerm && saves.durable.votedFor === id',
@@ -259,7 +259,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'a majority of the new voters answered since',
     model: 'an absent learner is not made the second voter',
-    patches: [raft('members', 'if (answered.length < needed) return null', 'void needed')],
+    patches: [raft('memberHealth', 'if (answered.length < needed) return null', 'void needed')],
     invariants: 'harm',
     invariant: /cannot go on/,
     moves: 3,
@@ -267,7 +267,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'a majority of the new voters answered since',
     model: 'a surplus node removed from five of which two are away',
-    patches: [raft('members', 'if (answered.length < needed) return null', 'void needed')],
+    patches: [raft('memberHealth', 'if (answered.length < needed) return null', 'void needed')],
     invariants: 'harm',
     invariant: /cannot go on/,
     moves: 4,
@@ -275,7 +275,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: '... after the reason was known',
     model: 'a surplus node removed from five of which two are away',
-    patches: [raft('members', '(reasonKnownAt, freshFrom(cluster, peer))', '(reasonKnownAt, freshFrom(cluster, peer)) - 5_000')],
+    patches: [raft('memberHealth', '(reasonKnownAt, freshFrom(cluster, peer))', '(reasonKnownAt, freshFrom(cluster, peer)) - 5_000')],
     invariants: 'harm',
     invariant: /cannot go on/,
     moves: 4,

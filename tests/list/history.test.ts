@@ -132,8 +132,8 @@ describe('history eviction', () => {
     fixture.now = NOON + 2
     const young = fixture.next('ada')
     fixture.list.apply(PAST_LEVEL, { type: 'add', after: null, text: 'salt', at: NOON + 2 }, { id: young })
-    for (let n = 0; n <= LIMITS.pastDeeds; n++) fixture.do('chi', { type: 'check', id: MILK, done: n % 2 === 0 })
-    expect(fixture.told()).toHaveLength(LIMITS.pastDeeds + 1)
+    for (let n = 0; n <= LIMITS.historyEvents; n++) fixture.do('chi', { type: 'check', id: MILK, done: n % 2 === 0 })
+    expect(fixture.told()).toHaveLength(LIMITS.historyEvents + 1)
     expect(fixture.told().slice(0, 2)).toEqual(['+1 ben edited milk', '+2 chi reopened'])
     const { past } = fixture.list
     expect([past!.isWhole(MILK), past!.isWhole(young)]).toEqual([false, true])
@@ -183,7 +183,7 @@ test('C20: restore rejects a snapshot whose history is malformed or does not mat
       (start) => ({ ...past, deeds: [[...start, ...record!.slice(start.length)]] }),
     ),
     { ...past, deeds: [[0, 0, 0, 1, 0, 'x'.repeat(LIMITS.itemText + 1)]] },
-    { ...past, deeds: Array.from({ length: LIMITS.pastDeeds + 1 }, () => [0, 1, 0, 1, 0]) },
+    { ...past, deeds: Array.from({ length: LIMITS.historyEvents + 1 }, () => [0, 1, 0, 1, 0]) },
   ]
   expect(bad.map((one) => restore({ ...good, past: one }))).toEqual(bad.map(() => null))
   expect(restore(good)).not.toBeNull()

@@ -13,7 +13,7 @@ vi.mock('../../shared/limits.ts', () => ({
   TAKE_LEVEL: 4,
   PAST_LEVEL: 4,
   CONDITION_LEVEL: 5,
-  LIMITS: { items: 5, tombstones: 3, itemText: 5, listName: 5, pastDeeds: 6, pastText: 60 },
+  LIMITS: { items: 5, tombstones: 3, itemText: 5, listName: 5, historyEvents: 6, pastText: 60 },
 }))
 
 /** Called tens of thousands of times, so `expect` is used only to report a difference. */

@@ -2,9 +2,9 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const pace = inFile('pace')
+const pace = inFile('adaptiveTimeout')
 const election = inFile('election')
-const transfer = inFile('transfer')
+const transfer = inFile('leaderTransfer')
 const routes = inFile('routes')
 
 const SET = 'node.pace = clampPace(node.settings, Math.max(needed, narrower, minPace(node)))'

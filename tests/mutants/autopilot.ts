@@ -3,10 +3,10 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const autopilot = inFile('autopilot')
-const members = inFile('members')
+const members = inFile('memberHealth')
 const host = inFile('host')
-const traffic = inFile('traffic')
-const pilot = inFile('pilot')
+const traffic = inFile('frameIo')
+const pilot = inFile('autopilotDriver')
 
 const PILOT_ONE = members(
   'const isHeldUp = isChangeInFlight(node)',

@@ -6,9 +6,9 @@ import { PROPOSERS } from './proposers.ts'
 
 const sessions = inFile('sessions')
 const replica = inFile('replica')
-const gate = inFile('gate')
+const gate = inFile('admission')
 const core = inFile('proposal')
-const machine = inFile('machine')
+const machine = inFile('stateMachine')
 
 const GAP_APPLIED = sessions(
   "seq > last + 1) return { type: 'gap', expected: last + 1 }\n    if (seq === last + 1)",

@@ -57,7 +57,7 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a message that waits for a slow disk counts as lost',
     'ours',
-    inFile('flow')('underWay.find(({ last }) => last > index)', 'underWay.find(({ last }) => last > 0 * index)'),
+    inFile('flowControl')('underWay.find(({ last }) => last > index)', 'underWay.find(({ last }) => last > 0 * index)'),
   ),
   mutant(
     'a member answers a commit index although it agrees with it',

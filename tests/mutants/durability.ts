@@ -2,12 +2,12 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const saves = inFile('saves')
+const saves = inFile('persistence')
 const election = inFile('election')
 const replication = inFile('replication')
-const follow = inFile('follow')
+const follow = inFile('follower')
 const node = inFile('node')
-const runner = inFile('runner')
+const runner = inFile('nodeRunner')
 
 const OWN_COUNT = 'voter === id ? saves.durable.lastIndex : (role.progress.get(voter)?.matchIndex ?? 0),\n  )\n  if'
 const COUNTS_UNSAVED =

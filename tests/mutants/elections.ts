@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts'
 import { TIMERS, CANDIDATES } from './timers.ts'
 
 const election = inFile('election')
-const turn = inFile('turn')
+const turn = inFile('stepContext')
 const quorum = inFile('quorum')
 
 const TERMS_COMPARED = 'if (candidate.lastLogTerm !== log.lastTerm) return candidate.lastLogTerm > log.lastTerm'

@@ -2,8 +2,8 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const gone = inFile('gone')
-const deaths = inFile('deaths')
+const gone = inFile('failureHints')
+const deaths = inFile('closedTabWatcher')
 const host = inFile('host')
 
 export const GONE: readonly Mutant[] = [
@@ -76,7 +76,7 @@ export const GONE: readonly Mutant[] = [
   mutant(
     'locks of tabs of other machines are waited for',
     'ours',
-    inFile('life')(
+    inFile('supervisor')(
       '.filter(({ hello }) => hello.machine === this.host.options.machine).map(({ tab }) => tab)',
       '.map(({ tab }) => tab)',
       '#tick',
@@ -85,7 +85,7 @@ export const GONE: readonly Mutant[] = [
   mutant(
     'a freed lock is a hint like any',
     'ours',
-    inFile('life')('this.host.handleTabGone(tab, true)', 'this.host.handleTabGone(tab, false)'),
+    inFile('supervisor')('this.host.handleTabGone(tab, true)', 'this.host.handleTabGone(tab, false)'),
   ),
   mutant(
     'a hint from the signaling server counts as certain',

@@ -2,7 +2,7 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const flow = inFile('flow')
+const flow = inFile('flowControl')
 const replication = inFile('replication')
 const snapshot = inFile('snapshot')
 

@@ -2,11 +2,11 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const rest = inFile('rest')
+const rest = inFile('idle')
 const replication = inFile('replication')
 const election = inFile('election')
 const farewell = inFile('farewell')
-const gone = inFile('gone')
+const gone = inFile('failureHints')
 
 export const REST: readonly Mutant[] = [
   mutant('a leader rests though an entry is not committed', 'ours', rest('node.commitIndex < lastIndex ||', '', 'isBusy')),

@@ -2,13 +2,13 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const record = inFile('record')
-const replay = inFile('replay')
-const rewrite = inFile('rewrite')
+const record = inFile('journalRecord')
+const replay = inFile('journalReplay')
+const rewrite = inFile('journalRewrite')
 const entries = inFile('entries')
 const messages = inFile('messages')
-const birth = inFile('newList')
-const minting = inFile('minting')
+const birth = inFile('createList')
+const minting = inFile('nodeStart')
 
 const START = ": [encodeRecord(number, { kind: 'start', incarnation: state.incarnation, nonce })]"
 

@@ -2,7 +2,7 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const besideKeeper = inFile('besideKeeper')
+const besideKeeper = inFile('keeperVoters')
 
 export const KEEPING: readonly Mutant[] = [
   mutant(
@@ -16,7 +16,7 @@ export const KEEPING: readonly Mutant[] = [
     besideKeeper('(tab?.seen === true && isListUsed)', 'tab?.seen === true', 'isEligibleVoter'),
   ),
   mutant('a keeper has a single other voter', 'ours', besideKeeper('most - (most % 2)', 'most', 'assignVoterPairs')),
-  mutant('a keeper that is started again waits before it leads', 'ours', inFile('pilot')(' || isToKeeper', '', 'advise')),
+  mutant('a keeper that is started again waits before it leads', 'ours', inFile('autopilotDriver')(' || isToKeeper', '', 'advise')),
   mutant(
     'a keeper that stops gives its vote to a tab that may be gone',
     'ours',
@@ -25,7 +25,7 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'a keeper that stops does not wait until the tabs can go on',
     'ours',
-    inFile('serverMember')('timeout > 0 && isNeeded(this.client.host)', 'timeout < 0', 'close'),
+    inFile('headlessMember')('timeout > 0 && isNeeded(this.client.host)', 'timeout < 0', 'close'),
   ),
   mutant(
     'a kept list is opened again for each tab',
@@ -39,6 +39,6 @@ export const KEEPING: readonly Mutant[] = [
   mutant(
     'a keeper counts as stored what the disk has not taken',
     'ours',
-    inFile('keeperStorage')('batch([...changes], { sync: true })', 'batch([...changes], { sync: false })', '#write'),
+    inFile('storage')('batch([...changes], { sync: true })', 'batch([...changes], { sync: false })', '#write'),
   ),
 ]

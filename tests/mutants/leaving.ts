@@ -3,12 +3,12 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const farewell = inFile('farewell')
-const transfer = inFile('transfer')
+const transfer = inFile('leaderTransfer')
 const proposal = inFile('proposal')
 const host = inFile('host')
-const runner = inFile('runner')
+const runner = inFile('nodeRunner')
 const frames = inFile('farewellFrames')
-const client = inFile('life')
+const client = inFile('supervisor')
 
 const FAREWELLS: readonly Mutant[] = [
   mutant(

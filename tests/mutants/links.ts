@@ -2,16 +2,16 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const carriers = inFile('carriers')
-const direct = inFile('direct')
-const line = inFile('line')
-const link = inFile('link')
-const pair = inFile('pair')
-const proof = inFile('proof')
-const seal = inFile('seal')
-const serverWay = inFile('serverWay')
-const silence = inFile('silence')
-const ways = inFile('ways')
+const carriers = inFile('peerRelay')
+const direct = inFile('directConnection')
+const line = inFile('link')
+const link = inFile('linkLiveness')
+const pair = inFile('peer')
+const proof = inFile('tabId')
+const seal = inFile('encryption')
+const serverWay = inFile('serverRelay')
+const silence = inFile('linkTimeouts')
+const ways = inFile('relayRouter')
 
 export const LINKS: readonly Mutant[] = [
   mutant('both tabs of a pair begin an attempt', 'ours', direct('this.#isInitiator = owner.tab < tab', 'this.#isInitiator = true')),

@@ -3,9 +3,9 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const list = inFile('list')
-const setters = inFile('setters')
+const setters = inFile('lastWriter')
 const order = inFile('order')
-const past = inFile('past')
+const past = inFile('history')
 const snapshot = inFile('listSnapshot')
 
 export const LISTS: readonly Mutant[] = [

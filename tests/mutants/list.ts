@@ -13,7 +13,7 @@ import { KEEPING } from './keeper.ts'
 import { LEAVING } from './leaving.ts'
 import { LENDING } from './state-transfer.ts'
 import { LINKS } from './links.ts'
-import { LIFE } from './supervisor.ts'
+import { SUPERVISOR } from './supervisor.ts'
 import { LONG_LIVED } from './long-lived.ts'
 import { MACHINE } from './machine.ts'
 import { MEMBERSHIP } from './membership.ts'
@@ -41,14 +41,14 @@ export const SUBJECTS: Readonly<Record<string, readonly Mutant[]>> = {
   Membership: [...MEMBERSHIP, ...GOING_ON],
   Leaving: LEAVING,
   'Lists that a server keeps': KEEPING,
-  'Long lives': LONG_LIVED,
+  'Long uptime': LONG_LIVED,
   Clients: CLIENTS,
   Sessions: SESSIONS,
   Reads: READS,
   'The machine': MACHINE,
   'Journal and messages': JOURNAL,
   Links: LINKS,
-  "A tab's life": LIFE,
+  Supervisor: SUPERVISOR,
   'What is told': STATUS,
 }
 

@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const log = inFile('log')
-const turn = inFile('turn')
+const turn = inFile('stepContext')
 
 export const LOGS: readonly Mutant[] = [
   mutant(

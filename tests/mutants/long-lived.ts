@@ -2,7 +2,7 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const members = inFile('members')
+const members = inFile('memberHealth')
 const proposal = inFile('proposal')
 
 export const LONG_LIVED: readonly Mutant[] = [

@@ -3,10 +3,10 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const checksums = inFile('checksum')
-const marks = inFile('marks')
+const marks = inFile('applier')
 const host = inFile('host')
 const autopilot = inFile('autopilot')
-const members = inFile('members')
+const members = inFile('memberHealth')
 const election = inFile('election')
 const node = inFile('node')
 const proposal = inFile('proposal')
@@ -30,7 +30,7 @@ export const MACHINE: readonly Mutant[] = [
   mutant(
     'checksums that arrive in a long batch are compared after a snapshot is stored',
     'ours',
-    inFile('replicatedMachine')('    this.compare()\n', ''),
+    inFile('hostedReplica')('    this.compare()\n', ''),
   ),
   mutant(
     'checksums that arrive in a long batch are compared although a snapshot replaced the state',

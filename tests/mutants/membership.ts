@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts'
 import { POLICY, STRANGERS } from './autopilot.ts'
 
 const membership = inFile('membership')
-const members = inFile('members')
+const members = inFile('memberHealth')
 const node = inFile('node')
 const replication = inFile('replication')
 

@@ -2,11 +2,11 @@
 import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
-const client = inFile('life')
-const writer = inFile('outboxWriter')
-const left = inFile('leftSessions')
+const client = inFile('supervisor')
+const writer = inFile('outbox')
+const left = inFile('outbox')
 const routes = inFile('routes')
-const copies = inFile('copies')
+const copies = inFile('cloneDetector')
 const host = inFile('host')
 const proposals = inFile('proposals')
 

@@ -104,7 +104,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'an edit goes out before the item that it changes is here',
     'ours',
-    inFile('sessionLine')('if (!is(waiting)) return false', 'return false', 'isHeldBack'),
+    inFile('proposals')('if (!is(waiting)) return false', 'return false', 'isHeldBack'),
   ),
   mutant(
     'a guest confirms refusals that others will look for',

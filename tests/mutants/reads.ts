@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const core = inFile('reads')
-const turn = inFile('turn')
+const turn = inFile('stepContext')
 const host = inFile('hostReads')
 
 export const READS: readonly Mutant[] = [

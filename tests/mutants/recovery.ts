@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const autopilot = inFile('autopilot')
-const members = inFile('members')
+const members = inFile('memberHealth')
 const membership = inFile('membership')
 
 const orphans = inFile('orphans')
@@ -12,27 +12,27 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'of two clusters of a list the newer one wins',
     'ours',
-    inFile('newClusters')('(isMinority ? step : -step)', '(isMinority ? -step : -step)', 'nextClusterId'),
+    inFile('newCluster')('(isMinority ? step : -step)', '(isMinority ? -step : -step)', 'nextClusterId'),
   ),
   mutant(
     'what two clusters both changed is as whoever comes back had it',
     'ours',
-    inFile('unseen')("=== 'no' ? 'new' : 'conflict'", "=== 'no' ? 'new' : 'old'", '#pickWinner'),
+    inFile('diff')("=== 'no' ? 'new' : 'conflict'", "=== 'no' ? 'new' : 'old'", '#pickWinner'),
   ),
   mutant(
     'a command that was refused on one side counts as seen there',
     'ours',
-    inFile('sight')("?.ok === false ? 'unsure' : 'yes'", "?.ok === false ? 'yes' : 'yes'", 'hasSeen'),
+    inFile('diff')("?.ok === false ? 'unsure' : 'yes'", "?.ok === false ? 'yes' : 'yes'", 'hasSeen'),
   ),
   mutant(
     'the conflicts that a guest finds count as seen',
     'ours',
-    inFile('unionOf')('if (seqs.length === 0) return row', 'if (seqs.length >= 0) return row', 'withRefusals'),
+    inFile('unionPlan')('if (seqs.length === 0) return row', 'if (seqs.length >= 0) return row', 'withRefusals'),
   ),
   mutant(
     'a new leader refuses what it does not know yet',
     'ours',
-    inFile('gate')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#check'),
+    inFile('admission')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#check'),
   ),
   mutant(
     'a leader whose tab becomes hidden goes on leading',

@@ -5,10 +5,10 @@ import type { Mutant } from './mutant.ts'
 const sessions = inFile('sessions')
 const replica = inFile('replica')
 const proposals = inFile('proposals')
-const gate = inFile('gate')
-const applying = inFile('applying')
-const left = inFile('leftSessions')
-const trace = inFile('trace')
+const gate = inFile('admission')
+const applying = inFile('applier')
+const left = inFile('outbox')
+const trace = inFile('wasApplied')
 
 export const SESSIONS: readonly Mutant[] = [
   mutant(

@@ -3,12 +3,12 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const snapshot = inFile('snapshot')
-const saves = inFile('saves')
+const saves = inFile('persistence')
 const replication = inFile('replication')
 const replica = inFile('replica')
-const applying = inFile('applying')
-const replay = inFile('replay')
-const rewrite = inFile('rewrite')
+const applying = inFile('applier')
+const replay = inFile('journalReplay')
+const rewrite = inFile('journalRewrite')
 
 const HERE = 'if (index > node.commitIndex && node.log.termAt(index) !== term) return false'
 const ACK = '  acknowledge(turn, chunk, index)\n}'

@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const snapshot = inFile('snapshot')
-const lending = inFile('lending')
+const lending = inFile('stateTransfer')
 
 export const LENDING: readonly Mutant[] = [
   mutant(
@@ -33,7 +33,7 @@ export const LENDING: readonly Mutant[] = [
   mutant(
     'a copy at second hand counts as that of a member',
     'ours',
-    inFile('oldCopies')(
+    inFile('reconciler')(
       'this.#held.locks === null || !isMember(configurationIn(read.value), record.node)',
       'this.#held.locks === null',
       '#open',

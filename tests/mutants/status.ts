@@ -3,10 +3,10 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const status = inFile('status')
-const traffic = inFile('traffic')
-const elections = inFile('elections')
+const traffic = inFile('frameIo')
+const elections = inFile('electionStats')
 const host = inFile('host')
-const runner = inFile('runner')
+const runner = inFile('nodeRunner')
 
 export const STATUS: readonly Mutant[] = [
   mutant(

@@ -3,13 +3,13 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 import { OUTBOX, COPIES } from './outbox.ts'
 
-const decisions = inFile('decisions')
+const decisions = inFile('adoption')
 const nodeState = inFile('nodeState')
 const orphans = inFile('orphans')
-const client = inFile('life')
-const newNodes = inFile('newNodes')
+const client = inFile('supervisor')
+const newNodes = inFile('createNode')
 const held = inFile('heldLocks')
-const shortage = inFile('shortage')
+const shortage = inFile('adoption')
 
 const ORPHANS: readonly Mutant[] = [
   mutant('a retired node is taken', 'ours', nodeState("  if (retired) return 'retired'\n", '', 'stateOf')),
@@ -155,7 +155,7 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a journal that was rolled back is used',
     '@usex/raft',
-    inFile('replay')('if (incarnation < remembered)', 'if (incarnation < Math.min(remembered, 0))'),
+    inFile('journalReplay')('if (incarnation < remembered)', 'if (incarnation < Math.min(remembered, 0))'),
   ),
   mutant(
     'a disk that does not answer is passed over',
@@ -194,4 +194,4 @@ const LOCKS: readonly Mutant[] = [
   mutant('the newest log is not remembered', 'ours', client('    this.#registryWriter.tick(now)\n', '', '#tick')),
 ]
 
-export const LIFE: readonly Mutant[] = [...ORPHANS, ...LOCKS, ...OUTBOX, ...COPIES]
+export const SUPERVISOR: readonly Mutant[] = [...ORPHANS, ...LOCKS, ...OUTBOX, ...COPIES]

@@ -3,8 +3,8 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const autopilot = inFile('autopilot')
-const punctuality = inFile('punctuality')
-const pilot = inFile('pilot')
+const punctuality = inFile('timerLag')
+const pilot = inFile('autopilotDriver')
 const hello = inFile('hello')
 
 export const PUNCTUALITY: readonly Mutant[] = [

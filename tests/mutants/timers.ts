@@ -3,9 +3,9 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const election = inFile('election')
-const turn = inFile('turn')
+const turn = inFile('stepContext')
 const step = inFile('step')
-const pace = inFile('pace')
+const pace = inFile('adaptiveTimeout')
 const node = inFile('node')
 
 export const TIMERS: readonly Mutant[] = [

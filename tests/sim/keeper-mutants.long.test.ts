@@ -7,7 +7,7 @@ import { searchKeeperSeeds } from './keeper.ts'
 /** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
 const SEEDS = 150
 
-const besideKeeper = inFile('besideKeeper')
+const besideKeeper = inFile('keeperVoters')
 
 describe('keeper simulation self-test', () => {
   test.each<[string, number, Patch]>([

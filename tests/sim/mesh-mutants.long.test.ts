@@ -6,7 +6,7 @@ import { searchMeshSeeds } from './mesh.ts'
 const SEEDS = 20
 
 test('the mesh simulation fails its liveness check when relaying is disabled', async () => {
-  const noRelay = inFile('ways')(
+  const noRelay = inFile('relayRouter')(
     "if (this.#localTabs.has(tab) && this.#usesLocalChannel(tab)) return 'near'",
     'if (tab.length > 0) return null',
     'pathTo',

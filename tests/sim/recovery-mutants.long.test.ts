@@ -7,7 +7,7 @@ import { searchQuorumLossSeeds } from './recovery.ts'
 /** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
 const SEEDS = 150
 
-const keptLog = inFile('keptLog')
+const keptLog = inFile('storedLog')
 const COMMITTED =
   'return { snapshot: compaction?.snapshot ?? null, entries: entries.filter(({ index }) => index <= arguments[0].commitIndex) }'
 
@@ -22,8 +22,8 @@ describe('quorum-loss simulation self-test', () => {
     [
       'an old copy goes without being brought in',
       7,
-      inFile('oldCopies')('if (missing?.length === 0)', 'if (missing !== null)'),
-      inFile('oldCopies')('of missing ?? []', 'of missing?.slice(0, 0) ?? []'),
+      inFile('reconciler')('if (missing?.length === 0)', 'if (missing !== null)'),
+      inFile('reconciler')('of missing ?? []', 'of missing?.slice(0, 0) ?? []'),
     ],
     [
       'what came in counts as never seen',
@@ -33,13 +33,13 @@ describe('quorum-loss simulation self-test', () => {
     [
       'nobody has what was taken in another cluster',
       16,
-      inFile('unseen')("if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ", 'if (!isNew) '),
+      inFile('diff')("if (isNew && had !== undefined && has === undefined) this.#set('holder', old, now)\n    else ", 'if (!isNew) '),
     ],
     [
       'a page opens with the copy from before, which is kept for a minute',
       72,
-      inFile('oldCopies')('(!isVoting && clock.now()', '(clock.now()'),
-      inFile('goingBack')('strategy.hasAll(here.replica, { log, replica })', 'false'),
+      inFile('reconciler')('(!isVoting && clock.now()', '(clock.now()'),
+      inFile('previousCluster')('strategy.hasAll(here.replica, { log, replica })', 'false'),
     ],
   ])('the quorum-loss simulation finds a violation with the mutant in which %s', async (_, first, ...patches) => {
     const { broken } = await searchQuorumLossSeeds(patches, first, SEEDS, true)

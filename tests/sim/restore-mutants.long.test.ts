@@ -37,7 +37,7 @@ const CASES: readonly Case[] = [
     invariant: /lost silently/,
     patches: [
       inFile('conflictPlan')('if (level < CONFLICT_LEVEL)', 'if (true)'),
-      inFile('listKind')('isSecondHand, person.id,', 'isSecondHand, undefined,'),
+      inFile('recoveryStrategy')('isSecondHand, person.id,', 'isSecondHand, undefined,'),
     ],
   },
   {

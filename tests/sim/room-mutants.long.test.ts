@@ -6,7 +6,7 @@ import { searchRoomSeeds } from './room.ts'
 
 const SEEDS = 20
 
-const gate = inFile('gate')
+const gate = inFile('admission')
 
 describe('room simulation self-test', () => {
   test.each<[string, Patch]>([

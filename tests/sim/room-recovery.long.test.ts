@@ -8,7 +8,7 @@ import { COUNTS } from './full-stack.ts'
 const MUTANT_SEEDS = 30
 
 const NO_HISTORY = inFile('replica')('history: history.snapshot()', 'history: null', 'snapshot')
-const NO_TAIL = inFile('newClusters')('state.hasHistory ?', 'false ?', 'createClusterFromLog')
+const NO_TAIL = inFile('newCluster')('state.hasHistory ?', 'false ?', 'createClusterFromLog')
 
 test('O5: members of a room never diverge or lose a command that one of them has, despite forced clusters and restores', async () => {
   const results = await searchRecovery([], 1, COUNTS.counted)
@@ -23,8 +23,8 @@ test.each<[string, string, readonly Patch[]]>([
     'a session is settled in only one of several copies',
     'all members end in one cluster with one state',
     [
-      inFile('oldCopies')('sessions.has(session))', 'sessions.has(session)).slice(0, 1)', 'settled'),
-      inFile('oldCopies')('replica.lastSeq(session) < last', 'true', '#isInFlight'),
+      inFile('reconciler')('sessions.has(session))', 'sessions.has(session)).slice(0, 1)', 'settled'),
+      inFile('reconciler')('replica.lastSeq(session) < last', 'true', '#isInFlight'),
     ],
   ],
 ])('the room simulation finds a violation if %s', async (_, invariant, patches) => {

@@ -5,7 +5,7 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { diffLists } from '../../shared/list-client/diff.ts'
 import { add, Copy } from '../supervisor/replicas.ts'
 
-const INPUT = { fleet: { tabs: [] }, missing: [], unledSince: null, hasList: true, agreedAt: null, now: 0, wall: 0 }
+const INPUT = { clusterView: { tabs: [] }, missing: [], leaderlessSince: null, hasList: true, agreedAt: null, now: 0, wall: 0 }
 
 test('G9: a conflict between an edit and a deletion becomes a text conflict when the item is restored', () => {
   const [laptop, phone] = [new Copy(), new Copy()]

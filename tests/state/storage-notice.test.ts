@@ -10,7 +10,7 @@ import { Machine } from '../supervisor/machine.ts'
 const inputOf = (client: ListClient): NoticeInput => ({
   client,
   status: client.status,
-  fleet: { tabs: [], inTouch: 1, leader: null, sending: 0, mood: 'alone' },
+  clusterView: { tabs: [], inTouch: 1, leader: null, sending: 0, mood: 'alone' },
   now: 0,
   withoutMajoritySince: null,
   isWithoutRoom: false,
@@ -57,7 +57,7 @@ test("a list's creator is asked for a name only once another person connects", a
   const fixture = inputOf(client)
   const asked = (others: readonly Person[], unnamed: Person | null = slate!, device: Tab['device'] = 'phone') => {
     const tabs = others.map((person) => ({ person, mine: person === slate, device, reach: 'up' }) as Tab)
-    return noticesOf({ ...fixture, unnamed, fleet: { ...fixture.fleet, tabs } }).filter(({ is }) => is === 'opened')
+    return noticesOf({ ...fixture, unnamed, clusterView: { ...fixture.clusterView, tabs } }).filter(({ is }) => is === 'opened')
   }
   expect(asked([slate!])).toEqual([])
   expect(asked([slate!, ben!])).toEqual([{ is: 'opened', me: slate, by: ben }])

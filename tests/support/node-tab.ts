@@ -57,7 +57,7 @@ export class NodeBrowser {
   async open(secret: string): Promise<NodeTab> {
     const { clock } = this
     const { openChannel = neverOpens, restAfter } = this.#options
-    const introduceBy = signalingAt(this.#address, clock)
+    const signalingFor = signalingAt(this.#address, clock)
     const changes = new Set<() => void>()
     const visibility = { isSeen: true }
     const opened = await openLink(
@@ -65,7 +65,7 @@ export class NodeBrowser {
         secret,
         ports: this.ports(),
         newTab,
-        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock, introduceBy, isInServer: false, openChannel }),
+        connect: (tab, keys) => openHeadlessMesh(tab, keys, { clock, signalingFor, isInServer: false, openChannel }),
         watch: () => () => {},
         settings: SETTINGS,
         replication: REPLICA,

@@ -39,7 +39,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     const settled = await words()
     await page.evaluate(() => {
       const screen = window.screens['empty']!() as ListScreen
-      window.fake.show({ ...screen, view: { ...screen.view, fleet: { ...screen.view.fleet, mood: 'choosing' } } })
+      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, mood: 'choosing' } } })
       return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
     })
     expect(settled).toContain('Yours alone for now.')

@@ -17,16 +17,16 @@ const read =
   <Given extends readonly unknown[]>(words: (...given: Given) => string) =>
   (...given: Given): string =>
     withoutIsolates(words(...given))
-const { clusterStatusText: fleetWords, tabStatusText: standingOf } = cluster
+const { clusterStatusText: statusParts, tabStatusText: standingOf } = cluster
 const { count, when } = general
-const [fleetAtHelm, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(front.forgetWarning)]
+const [leadershipText, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(front.forgetWarning)]
 const [named, refusalWords, toastWords] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
 const noticeWords = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
 
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
 
-function clusterView(inTouch: number, all: number, more: Partial<ClusterView> = {}): ClusterView {
+function viewOf(inTouch: number, all: number, more: Partial<ClusterView> = {}): ClusterView {
   const tabs = Array.from({ length: all }, (_, i): Tab => {
     const reach = i < inTouch ? 'up' : 'lost'
     const role = i === 1 ? 'leader' : 'follower'
@@ -48,7 +48,7 @@ function clusterView(inTouch: number, all: number, more: Partial<ClusterView> = 
   })
   return { tabs, inTouch, leader: 't1', sending: 0, mood: 'agree', ...more }
 }
-const statusText = (of: ClusterView, sending = false, choosing = false) => fleetWords(of, { sending, choosing }).join('')
+const statusText = (of: ClusterView, sending = false, choosing = false) => statusParts(of, { sending, choosing }).join('')
 
 test.each([
   [1, '1 item'],
@@ -62,40 +62,40 @@ test.each([
 
 describe('UI 6 cluster status texts', () => {
   test('the cluster status says how many tabs are connected', () => {
-    expect(statusText(clusterView(5, 5))).toBe('5 tabs, all in touch')
-    expect(statusText(clusterView(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
-    expect(statusText(clusterView(4, 5))).toBe('4 of 5 tabs in touch')
-    expect(statusText(clusterView(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs in touch')
+    expect(statusText(viewOf(5, 5))).toBe('5 tabs, all in touch')
+    expect(statusText(viewOf(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
+    expect(statusText(viewOf(4, 5))).toBe('4 of 5 tabs in touch')
+    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs in touch')
   })
 
   test('the cluster status reports sending or an election once that has lasted long enough', () => {
-    expect(statusText(clusterView(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
-    expect(statusText(clusterView(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
-    expect(statusText(clusterView(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Choosing a leader')
+    expect(statusText(viewOf(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
+    expect(statusText(viewOf(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
+    expect(statusText(viewOf(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Choosing a leader')
   })
 
   test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
-    expect(statusText(clusterView(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs in touch')
+    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs in touch')
   })
 
   test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
-    expect(fleetAtHelm(clusterView(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
-    expect(fleetAtHelm(clusterView(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
-    const few = clusterView(2, 5, { mood: 'too-few', leader: null })
-    expect(fleetAtHelm(few)).toBe('This tab is a follower in term 7, but too few tabs are in touch to agree on anything.')
+    expect(leadershipText(viewOf(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
+    expect(leadershipText(viewOf(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
+    const few = viewOf(2, 5, { mood: 'too-few', leader: null })
+    expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are in touch to agree on anything.')
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
-    expect(fleetAtHelm(old)).toBe('This tab is the leader in term 7, but too few tabs are in touch to agree on anything.')
+    expect(leadershipText(old)).toBe('This tab is the leader in term 7, but too few tabs are in touch to agree on anything.')
     expect(standingOf(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
   })
 
   test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
-    const { tabs, ...few } = clusterView(2, 3, { mood: 'too-few', leader: null })
+    const { tabs, ...few } = viewOf(2, 3, { mood: 'too-few', leader: null })
     expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs in touch')
   })
 
   test("tab names distinguish this tab, the user's other tabs, and other users' devices", () => {
-    const [me, other] = clusterView(2, 2).tabs
+    const [me, other] = viewOf(2, 2).tabs
     expect([me!, { ...other!, mine: true }, { ...other!, device: 'phone' }, other!].map((tab) => nameOfTab(tab))).toEqual([
       'You, this tab',
       'You, another tab',
@@ -128,7 +128,7 @@ describe('UI 6 notice and toast texts', () => {
   })
 
   test('the no-majority notice names the missing users and devices when they are known', () => {
-    const [, tab] = clusterView(1, 2).tabs
+    const [, tab] = viewOf(1, 2).tabs
     const [ben, chi, dov] = [BEN, CHI, DOV].map((person) => ({ ...tab!, person }))
     const phone = { ...ben!, device: 'phone' }
     expect(noticeWords({ ...tooFew, whom: [phone] }, 0)).toEqual([

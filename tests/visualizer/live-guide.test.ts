@@ -23,7 +23,7 @@ test("the guide advances from opening tabs, to viewing the cluster, to closing t
   expect(page.update(viewOf('ac', 'c'), false)).toEqual({ step: 'done' })
 })
 
-test('the guide is done in a tab that was hidden while the leader was closed and replaced', () => {
+test('the guide reaches its last step in a tab that was hidden while the leader was closed and replaced', () => {
   const page = new PracticeGuide()
   page.update(viewOf('ab', 'a', 'b'), false)
   expect(page.update(viewOf('bcde', 'd', 'b'), false)).toEqual({ step: 'done' })

@@ -41,7 +41,7 @@ test.each(cases)('Next alone completes the scenario %s under the %s rules (reduc
 
 test('after a tool is used, Next shows its consequences one sentence at a time', async () => {
   const run = await begin(scenarioOf('one-edit'), 'ours')
-  const leader = run.playhead.picture.nodes.find(({ role }) => role === 'leader')!.id
+  const leader = run.playhead.frame.nodes.find(({ role }) => role === 'leader')!.id
   run.do([{ do: 'leave', node: leader }])
   await settle(run)
   expect(sentenceOf(run)).toMatch(/leaves, and says farewell\.$/)
@@ -67,14 +67,14 @@ test('pressing Next twice in quick succession adds only one item', async () => {
   run.next()
   run.next()
   await settle(run)
-  expect(run.playhead.picture.edits.map(({ text }) => text)).toEqual(['Rope'])
+  expect(run.playhead.frame.edits.map(({ text }) => text)).toEqual(['Rope'])
   run.close()
 })
 
 test('the sleep button is disabled while the phone falls asleep, and enabled again after going back', async () => {
   const run = await begin(scenarioOf('kept-list'), 'ours')
   await press(run)
-  expect(run.playhead.picture.nodes.map(({ state }) => state)).toEqual(['up', 'up', 'up', 'up'])
+  expect(run.playhead.frame.nodes.map(({ state }) => state)).toEqual(['up', 'up', 'up', 'up'])
   expect(run.offers.map(({ done }) => done)).toEqual([true])
   run.playhead.first()
   expect(run.offers.map(({ done }) => done)).toEqual([false])
@@ -87,13 +87,13 @@ test('the one-edit scenario has a separate step for forwarding the edit to the l
   expect(run.chapter.text).toMatch(
     /^\w+ is a follower, so it writes nothing into its log by itself\. It sends the edit to the leader, \w+\.$/,
   )
-  expect(run.playhead.picture.flights.map(({ type }) => type)).toContain('Propose')
+  expect(run.playhead.frame.flights.map(({ type }) => type)).toContain('Propose')
   run.close()
 })
 
 test('the election scenario starts with empty logs', async () => {
   const run = await begin(scenarioOf('election'), 'paper')
-  expect(run.playhead.picture.nodes.map(({ log, commitIndex }) => [log, commitIndex])).toEqual(
+  expect(run.playhead.frame.nodes.map(({ log, commitIndex }) => [log, commitIndex])).toEqual(
     Array.from({ length: 5 }, () => [{ first: 1, cells: [] }, 0]),
   )
   run.close()

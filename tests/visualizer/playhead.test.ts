@@ -19,9 +19,9 @@ afterAll(() => vi.unstubAllGlobals())
 let playhead: Playhead
 let source: { -readonly [part in keyof Source]: Source[part] }
 beforeEach(() => {
-  const film = new RecordingTimeline({ crew: [], from: frameOf({}), events: [] })
+  const timeline = new RecordingTimeline({ crew: [], from: frameOf({}), events: [] })
   const told = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
-  source = { film, until: 200, stops: STOPS, told, want: () => {} }
+  source = { timeline, until: 200, stops: STOPS, told, want: () => {} }
   playhead = new Playhead(source)
 })
 

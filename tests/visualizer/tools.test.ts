@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { toolsFor } from '../../client/visualizer/tools.ts'
 import { drawn, frameOf } from './fixture.ts'
 
-const picture = frameOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
-const toolOf = (node: string, sign: string) => toolsFor(picture, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
+const frame = frameOf({ nodes: [drawn('ana'), drawn('dov', { state: 'gone' })] })
+const toolOf = (node: string, sign: string) => toolsFor(frame, new Set([node])).ofBoats.find((tool) => tool.sign === sign)
 
 test('the toolbar offers a restart for a stopped node, and a crash for a running one', () => {
   expect(toolOf('dov', 'open')).toMatchObject({ words: 'Start again', deeds: [{ do: 'open', node: 'dov' }] })

@@ -12,13 +12,13 @@ const [ELECTION] = SCENARIOS
 async function grown(steps: readonly number[]): Promise<readonly ReturnType<RecordingTranscript['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
   const simulation = await PracticeSimulation.begin(withActions(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
-  const { crew, from } = simulation.film.recording
+  const { crew, from } = simulation.timeline.recording
   const timeline = new RecordingTimeline({ crew, from, events: [] })
   const transcript = new RecordingTranscript(timeline, ELECTION!)
   const read: ReturnType<RecordingTranscript['until']>[] = []
   for (const until of steps) {
     await simulation.runTo(until)
-    timeline.add(simulation.film.events.slice(timeline.events.length))
+    timeline.add(simulation.timeline.events.slice(timeline.events.length))
     transcript.read()
     read.push(transcript.until(until))
   }

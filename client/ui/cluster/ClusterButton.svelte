@@ -14,13 +14,13 @@
   import { CLUSTER, leadershipText, clusterStatusText } from '../messages/cluster.ts'
 
   interface Props {
-    fleet: ClusterView
+    clusterView: ClusterView
     /** Overrides the status text while joining, or when no peer is connected. */
     words?: readonly [string, string] | null
     open: boolean
     onclick: () => void
   }
-  let { fleet, words = null, open, onclick }: Props = $props()
+  let { clusterView, words = null, open, onclick }: Props = $props()
 
   interface SmallBoat {
     readonly id: Tab['id']
@@ -32,16 +32,16 @@
   const NARROW_MAX = 5
   /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
   const SLIDING_MAX = 16
-  const sending = sustained(() => fleet.sending > 0, 400)
-  const choosing = sustained(() => fleet.mood === 'choosing', 600)
+  const sending = sustained(() => clusterView.sending > 0, 400)
+  const choosing = sustained(() => clusterView.mood === 'choosing', 600)
 
-  let status = $derived(words ?? clusterStatusText(fleet, { sending: sending.on, choosing: choosing.on }))
-  let pending = $derived(words === null && !isAlone(fleet) && (fleet.mood === 'too-few' || sending.on || choosing.on))
-  let count = $derived(fleet.tabs.length)
+  let status = $derived(words ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }))
+  let pending = $derived(words === null && !isAlone(clusterView) && (clusterView.mood === 'too-few' || sending.on || choosing.on))
+  let count = $derived(clusterView.tabs.length)
   let drawn: readonly SmallBoat[] = []
   /** Returns the same array while the boats are unchanged. A new array would force a layout, to measure the slide animations. */
   let boats = $derived.by(() => {
-    const next = displayOrder(fleet)
+    const next = displayOrder(clusterView)
       .slice(0, SLIDING_MAX)
       .map((tab) => ({ id: tab.id, is: shape(tab), hue: hueOf(tab) }))
     if (next.length !== drawn.length || next.some((boat, at) => !isSame(boat, drawn[at]!))) drawn = next
@@ -61,10 +61,10 @@
 
   function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'learner' | 'lost' | 'keeper' | 'keeper-leads' {
     if (tab.reach === 'lost') return 'lost'
-    if (tab.device === 'server') return tab.id === fleet.leader ? 'keeper-leads' : 'keeper'
+    if (tab.device === 'server') return tab.id === clusterView.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
     // Only the current leader gets a pennant. A stale leader is drawn as a follower.
-    return tab.role === 'leader' && tab.id !== fleet.leader ? 'follower' : tab.role
+    return tab.role === 'leader' && tab.id !== clusterView.leader ? 'follower' : tab.role
   }
 
   /** No animation in large clusters: while a whole classroom joins, boats would move constantly in every tab. */
@@ -88,7 +88,15 @@
   }
 </script>
 
-<button type="button" class="fleet" class:pending aria-labelledby="fleet" aria-describedby="helm" aria-expanded={open} {onclick}>
+<button
+  type="button"
+  class="cluster-status"
+  class:pending
+  aria-labelledby="cluster-status"
+  aria-describedby="helm"
+  aria-expanded={open}
+  {onclick}
+>
   {#key `${status.join('')} ${count}`}<span class="words"><b><UserText words={status[0]} /></b>{status[1]}</span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
@@ -97,11 +105,11 @@
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
-<span id="fleet" hidden><UserText words={CLUSTER.label(status.join(''))} /></span>
-<span class="hide" id="helm"><UserText words={leadershipText(fleet)} /></span>
+<span id="cluster-status" hidden><UserText words={CLUSTER.label(status.join(''))} /></span>
+<span class="hide" id="helm"><UserText words={leadershipText(clusterView)} /></span>
 
 <style>
-  .fleet {
+  .cluster-status {
     align-self: flex-end;
     position: relative;
     z-index: 1;
@@ -118,11 +126,11 @@
     font: 450 var(--text-s) / 1 var(--sans);
     cursor: pointer;
   }
-  .fleet:hover {
+  .cluster-status:hover {
     color: var(--ink);
     background: linear-gradient(transparent, var(--accent-tint));
   }
-  .fleet:focus-visible {
+  .cluster-status:focus-visible {
     outline-offset: -2px;
   }
   .words {
@@ -163,12 +171,12 @@
   }
   /* Many boats leave no room for words, and show the number themselves. */
   @media (max-width: 50rem) {
-    .fleet:has(.more) .words {
+    .cluster-status:has(.more) .words {
       display: none;
     }
   }
   @media (max-width: 40rem) {
-    .fleet {
+    .cluster-status {
       flex-basis: 168px;
       padding-inline: 8px;
     }

@@ -15,7 +15,7 @@
   import { iceProblemText } from '../messages/ice-problems.ts'
 
   interface Props {
-    fleet: ClusterView
+    clusterView: ClusterView
     parts: LazyParts
     whole: boolean
     /** Set if there is no leader and the user may force a new cluster without the missing devices. */
@@ -25,7 +25,7 @@
     /** The panel was opened by keyboard, so it takes focus. */
     byKey: boolean
   }
-  let { fleet, parts, whole, offer, onaction, ongoon, byKey }: Props = $props()
+  let { clusterView, parts, whole, offer, onaction, ongoon, byKey }: Props = $props()
 
   /** Attachment that returns focus to the previously focused element when the panel closes. */
   function manageFocus(panel: HTMLElement): () => void {
@@ -40,7 +40,7 @@
 
   /** The state that the visualizer shows: slightly behind the live cluster, or a moment the user rewound to. Null without a visualizer. */
   let drawn = $state.raw<(() => ClusterView) | null>(null)
-  let shown = $derived(drawn?.() ?? fleet)
+  let shown = $derived(drawn?.() ?? clusterView)
   let term = $derived(shown.tabs.find((tab) => tab.me)?.term ?? null)
   let tabs = $derived(shown.tabs.toSorted((a, b) => rank(a) - rank(b) || byNumber(a, b)))
 
@@ -58,7 +58,7 @@
 </script>
 
 {#snippet table(details: ClusterRowDetails | null)}
-  {#if offer !== null}<MissingDevicesCard missing={offer.missing} kept={fleet.sending} onask={ongoon} />{/if}
+  {#if offer !== null}<MissingDevicesCard missing={offer.missing} kept={clusterView.sending} onask={ongoon} />{/if}
   <div class="scrolls">
     <table>
       <thead>
@@ -113,11 +113,11 @@
       >
     </header>
     <p><UserText words={leadershipText(shown)} /></p>{/if}
-  <Lazy load={parts.cluster} props={{ fleet, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
+  <Lazy load={parts.cluster} props={{ clusterView, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
     <div class="room"></div>
     {@render table(null)}
   </Lazy>
-  {#if fleet.obstacle}<p class="obstacle">{sentences(GENERAL.notDirect, iceProblemText(fleet.obstacle))}</p>{/if}
+  {#if clusterView.iceProblem}<p class="ice-problem">{sentences(GENERAL.notDirect, iceProblemText(clusterView.iceProblem))}</p>{/if}
 </aside>
 
 <style>
@@ -169,7 +169,7 @@
   header + p {
     min-height: 2lh;
   }
-  .obstacle {
+  .ice-problem {
     margin-block: var(--s4);
   }
   /* Scrolls horizontally on a phone with a large font size. */

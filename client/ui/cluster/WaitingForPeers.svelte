@@ -12,7 +12,7 @@
 
   /** Null while the page is still searching for peers. */
   let why = $derived(view.list.at === 'waiting' ? view.list.why : null)
-  let iceProblem = $derived(view.fleet.obstacle ?? null)
+  let iceProblem = $derived(view.clusterView.iceProblem ?? null)
   let { onServer } = $derived(view)
 
   const REASONS: { readonly [why in WaitReason]: readonly [string, string] } = $derived({

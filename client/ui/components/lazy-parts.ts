@@ -26,7 +26,7 @@ export interface ClusterRowDetails {
 }
 
 export interface ClusterProps extends Record<string, unknown> {
-  readonly fleet: ClusterView
+  readonly clusterView: ClusterView
   /** Called once, with a getter for the state that the visualizer shows, so that the panel's text and table stay in sync with it. */
   readonly ondrawn: (then: () => ClusterView) => void
   readonly table: Snippet<[ClusterRowDetails]>

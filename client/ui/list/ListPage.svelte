@@ -81,7 +81,7 @@
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
   const hasPendingEdits = sustained(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
-  const choosing = sustained(() => view.fleet.mood === 'choosing', 600)
+  const choosing = sustained(() => view.clusterView.mood === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
   let isToRename = untrack(() => screen.toRename === true)
@@ -140,11 +140,13 @@
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
     if (list.at === 'waiting' || list.at === 'reading' || controls.offline.away !== null) return 'still'
     if (list.at !== 'here') return 'solid'
-    return view.fleet.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
+    return view.clusterView.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
   })
-  let fleet = $derived(
+  let clusterView = $derived(
     // Omit this tab while joining: the header already draws its boat as the progress indicator.
-    list.at === 'waiting' || list.at === 'copying' ? { ...view.fleet, tabs: view.fleet.tabs.filter((tab) => !tab.me) } : view.fleet,
+    list.at === 'waiting' || list.at === 'copying'
+      ? { ...view.clusterView, tabs: view.clusterView.tabs.filter((tab) => !tab.me) }
+      : view.clusterView,
   )
 
   async function remind(): Promise<void> {
@@ -193,14 +195,19 @@
   onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view))}
 />
 
-<div class="flotilla" style:--ring={controls.offline.away === null ? null : 'var(--edge)'} data-mood={view.fleet.mood} data-at={list.at}>
+<div
+  class="flotilla"
+  style:--ring={controls.offline.away === null ? null : 'var(--edge)'}
+  data-mood={view.clusterView.mood}
+  data-at={list.at}
+>
   <Header {line} sailing={joinIndicatorOf(view)}>
     {#snippet search()}
       {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
     {/snippet}
     {#if list.at !== 'looking'}
       <ClusterButton
-        {fleet}
+        {clusterView}
         words={joinStatusText(view)}
         open={screen.panel}
         onclick={() => {
@@ -258,7 +265,7 @@
         {#if list.at === 'here' && view.can.edit}
           <AddBox {controls} empty={list.items.length === 0} />
           {#if list.items.length === 0}
-            <EmptyListHints alone={view.fleet.tabs.length <= 1} />
+            <EmptyListHints alone={view.clusterView.tabs.length <= 1} />
           {:else if controls.doneCount > 0 && (controls.search ?? '').trim() === ''}
             <DoneItemsBar {controls} />
           {/if}
@@ -267,7 +274,7 @@
     </main>
     {#if screen.panel}
       <ClusterTable
-        fleet={view.fleet}
+        clusterView={view.clusterView}
         {parts}
         whole={screen.whole === true}
         offer={view.goingOn?.offer ?? null}

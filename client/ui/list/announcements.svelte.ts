@@ -55,7 +55,7 @@ export class Announcer {
     this.#announceActivity(view)
     this.#announceAgreed(view)
     this.#announceQuorumLoss(view)
-    const leader = view.fleet.tabs.find((tab) => tab.id === view.fleet.leader)
+    const leader = view.clusterView.tabs.find((tab) => tab.id === view.clusterView.leader)
     if (leader !== undefined && leader.id !== this.#leader) {
       if (panel && this.#leader !== null) this.announce(CLUSTER.newLeader(leader.me ? null : nameOf(leader.person), leader.term))
       this.#leader = leader.id
@@ -106,9 +106,9 @@ export class Announcer {
 
   #announceQuorumLoss(view: View): void {
     // A tab that is offline with its own copy shows that below the title, and needs no alert.
-    const tooFew = view.fleet.mood === 'too-few' && view.list.at === 'here' && !isAlone(view.fleet)
+    const tooFew = view.clusterView.mood === 'too-few' && view.list.at === 'here' && !isAlone(view.clusterView)
     if (tooFew && !this.#tooFew) {
-      this.assertive = CLUSTER.cutOff(clusterStatusText(view.fleet, { sending: false, choosing: false }).join(''))
+      this.assertive = CLUSTER.cutOff(clusterStatusText(view.clusterView, { sending: false, choosing: false }).join(''))
     } else if (!tooFew && this.#tooFew) {
       this.assertive = ''
     }

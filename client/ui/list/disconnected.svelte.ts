@@ -20,11 +20,11 @@ export class OfflineState {
   }
 
   receive(view: View): void {
-    const { list, fleet, goingOn } = view
+    const { list, clusterView, goingOn } = view
     this.missedChanges.receive(view)
-    this.away = list.at === 'here' && isAlone(fleet) ? absentees(fleet) : null
-    this.missed = this.away === null && fleet.tabs.every(({ mine }) => mine) ? view.missed : []
-    this.device = fleet.tabs.find(({ me }) => me)?.device ?? null
+    this.away = list.at === 'here' && isAlone(clusterView) ? absentees(clusterView) : null
+    this.missed = this.away === null && clusterView.tabs.every(({ mine }) => mine) ? view.missed : []
+    this.device = clusterView.tabs.find(({ me }) => me)?.device ?? null
     const conflicts = goingOn?.conflicts ?? []
     if (conflicts.length + this.conflicts.size > 0) this.conflicts = byItem(conflicts)
   }

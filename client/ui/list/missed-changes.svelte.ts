@@ -33,12 +33,12 @@ export class MissedChanges {
     this.#awaySince = seen > 0 ? seen : null
   }
 
-  receive({ list, fleet, news, me }: View, now = Date.now()): void {
+  receive({ list, clusterView, news, me }: View, now = Date.now()): void {
     this.#me = me.id
     if (this.changed.size > 0 && 'items' in list) this.#prune(new Set(list.items.map(({ id }) => id)))
     else if (this.news.length > 0 && now - this.#recordedAt > SEEN_MS) this.news = []
     if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#awaySince = null
-    const isHere = document.visibilityState === 'visible' && (fleet.mood === 'agree' || fleet.mood === 'alone')
+    const isHere = document.visibilityState === 'visible' && (clusterView.mood === 'agree' || clusterView.mood === 'alone')
     if (!isHere) {
       this.#awaySince ??= now
       this.#backAt = null

@@ -39,21 +39,21 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
 
 /** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
 export function noticesIn(view: View): readonly ShownNotice[] {
-  const { notices, list, fleet, goingOn } = view
-  const isOffline = list.at === 'here' && isAlone(fleet)
+  const { notices, list, clusterView, goingOn } = view
+  const isOffline = list.at === 'here' && isAlone(clusterView)
   const isSettled = isOffline || goingOn?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
   const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
   return goingOn === null ? remaining : [...recoveryNotices(view), ...remaining]
 }
 
-function recoveryNotices({ goingOn, list, fleet }: View): readonly RecoveryNotice[] {
+function recoveryNotices({ goingOn, list, clusterView }: View): readonly RecoveryNotice[] {
   const { offer = null, back = null, conflicts = [] } = goingOn ?? {}
   const notices: RecoveryNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
-  if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'go-on', missing: offer.missing, kept: fleet.sending })
+  if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'go-on', missing: offer.missing, kept: clusterView.sending })
   if (back !== null) {
-    const tabs = fleet.tabs.filter(({ me, person, reach }) => (back.me ? me : person.id === back.who?.id && reach === 'up'))
+    const tabs = clusterView.tabs.filter(({ me, person, reach }) => (back.me ? me : person.id === back.who?.id && reach === 'up'))
     const devices = new Set(tabs.map(({ device }) => device))
     notices.push({ is: 'back', back, device: devices.size === 1 ? [...devices][0]! : null, conflicts: conflicts.length })
   }

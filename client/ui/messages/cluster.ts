@@ -24,7 +24,7 @@ export function clusterStatusText(
 }
 
 /** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
-export function joinStatusText({ list, fleet: cluster, goingOn }: View): readonly [string, string] | null {
+export function joinStatusText({ list, clusterView: cluster, goingOn }: View): readonly [string, string] | null {
   if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyOutOfReach : CLUSTER.nobodyInSight
   if (goingOn?.isUnderWay === true) return [RECOVERY.under, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null

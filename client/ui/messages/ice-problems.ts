@@ -2,7 +2,7 @@
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { IceProblem } from '../../view.ts'
 
-const ICE_PROBLEMS = textsOf('obstacles')
+const ICE_PROBLEMS = textsOf('iceProblems')
 
 export function iceProblemText(problem: IceProblem): string {
   switch (problem.is) {

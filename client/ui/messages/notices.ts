@@ -29,9 +29,9 @@ const NOTICES: NoticeFormatters = {
   newcomer: ({ missing }) => newcomerTexts(missing),
   'go-on': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
-  apart: ({ unstored, obstacle }) => [
+  apart: ({ unstored, iceProblem }) => [
     GENERAL.apart,
-    sentences(obstacle === undefined ? TEXTS.theLongWay : iceProblemText(obstacle), whereEditsAre(unstored)),
+    sentences(iceProblem === undefined ? TEXTS.theLongWay : iceProblemText(iceProblem), whereEditsAre(unstored)),
   ],
   'no-links': ({ unstored }) => [GENERAL.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
   guest: () => TEXTS.guest,

@@ -65,7 +65,7 @@ const says: NarrationTexts = {
     asksWhether: (who, reason, term) => `${why(who, reason)} يبدأ السؤال عن إمكان الفوز بالفترة ${term}.`,
     asksAgain: (who, term) => `${who}: لم توافق أغلبية. يتكرر السؤال عن إمكان الفوز بالفترة ${term}.`,
     votes: (who, _areMany, candidate, term) => `صوت ${who} لصالح ${candidate}، الفترة ${term}.`,
-    votesInVain: (who, _areMany, candidate) => `صوت ${who} لصالح ${candidate}، لكن أصوات المتعلمين لا تُحتسب.`,
+    learnerVotes: (who, _areMany, candidate) => `صوت ${who} لصالح ${candidate}، لكن أصوات المتعلمين لا تُحتسب.`,
     refuses: (who, candidate, reason) => `لا صوت من ${who} لصالح ${candidate}: ${whyNot(reason)}.`,
     leads: (who, votes, voters, term, unled) =>
       `لدى ${who} من الأصوات ${votes} من ${voters}، ومعها قيادة الفترة ${term}.${unled === null ? '' : ` مرت ${unled} مللي ثانية بلا قائد.`}`,

@@ -66,7 +66,7 @@ const says: NarrationTexts = {
     asksWhether: (who, reason, term) => `${why(who, reason)} Es folgt die Frage, ob Term ${term} zu gewinnen wäre.`,
     asksAgain: (who, term) => `${who} bekam von keiner Mehrheit ein Ja und fragt noch einmal, ob Term ${term} zu gewinnen wäre.`,
     votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'stimmen' : 'stimmt'} für ${candidate}, Term ${term}.`,
-    votesInVain: (who, areMany, candidate) =>
+    learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'stimmen' : 'stimmt'} für ${candidate}, aber ${areMany ? 'Stimmen von Learnern zählen' : 'die Stimme eines Learners zählt'} nicht.`,
     refuses: (who, candidate, reason) => `${who} stimmt nicht für ${candidate}: ${whyNot(reason)}.`,
     leads: (who, votes, voters, term, unled) =>

@@ -66,7 +66,7 @@ const says: NarrationTexts = {
     asksWhether: (who, reason, term) => `${why(who, reason)} Pregunta si podría ganar el mandato ${term}.`,
     asksAgain: (who, term) => `Una mayoría no le ha dicho que sí a ${who}. Pregunta otra vez si podría ganar el mandato ${term}.`,
     votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'votan' : 'vota'} por ${candidate}, mandato ${term}.`,
-    votesInVain: (who, areMany, candidate) =>
+    learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'votan' : 'vota'} por ${candidate}, pero ${areMany ? 'los votos de aprendices no cuentan' : 'el voto de un aprendiz no cuenta'}.`,
     refuses: (who, candidate, reason) => `${who} no vota por ${candidate}: ${whyNot(reason)}.`,
     leads: (who, votes, voters, term, unled) =>

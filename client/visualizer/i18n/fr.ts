@@ -68,7 +68,7 @@ const says: NarrationTexts = {
     asksWhether: (who, reason, term) => `${why(who, reason)} Ce nœud demande s’il pourrait gagner le mandat ${term}.`,
     asksAgain: (who, term) => `${who} n’a pas reçu de oui d’une majorité et redemande s’il pourrait gagner le mandat ${term}.`,
     votes: (who, areMany, candidate, term) => `${who} ${areMany ? 'votent' : 'vote'} pour ${candidate}, mandat ${term}.`,
-    votesInVain: (who, areMany, candidate) =>
+    learnerVotes: (who, areMany, candidate) =>
       `${who} ${areMany ? 'votent' : 'vote'} pour ${candidate}, mais ${areMany ? 'les votes d’apprentis ne comptent' : 'le vote d’un apprenti ne compte'} pas.`,
     refuses: (who, candidate, reason) => `${who} ne vote pas pour ${candidate} : ${whyNot(reason)}.`,
     leads: (who, votes, voters, term, unled) =>

@@ -65,7 +65,7 @@ const says: NarrationTexts = {
     asksWhether: (who, reason, term) => `${why(who, reason)}任期${term}で勝てるかどうかを尋ねます。`,
     asksAgain: (who, term) => `${who}は過半数の賛成を得られませんでした。任期${term}で勝てるかどうかをもう一度尋ねます。`,
     votes: (who, _areMany, candidate, term) => `${who}が${candidate}に投票しました。任期${term}です。`,
-    votesInVain: (who, _areMany, candidate) => `${who}が${candidate}に投票しましたが、ラーナーの票は数えられません。`,
+    learnerVotes: (who, _areMany, candidate) => `${who}が${candidate}に投票しましたが、ラーナーの票は数えられません。`,
     refuses: (who, candidate, reason) => `${who}は${candidate}に投票しません。${whyNot(reason)}。`,
     leads: (who, votes, voters, term, unled) =>
       `${who}は${voters}票のうち${votes}票を得て、任期${term}のリーダーになりました。${unled === null ? '' : `${unled} ms の間、リーダーがいませんでした。`}`,

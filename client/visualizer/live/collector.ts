@@ -22,11 +22,11 @@ const GONE_AFTER_MS: Millis = 400
 const FINAL_AFTER_MS: Millis = 2_000
 
 export class TraceCollector {
-  readonly film: MergedTimeline
+  readonly timeline: MergedTimeline
   readonly #host: Host
   /** The page's clock. Practice faults may delay the host's clock. */
   readonly #clock: Clock
-  readonly #changed: (film: MergedTimeline) => void
+  readonly #changed: (timeline: MergedTimeline) => void
   readonly #openedAt: Millis
   /** Per tab: when the last watch request was sent, and since when the tab should report without a gap. */
   readonly #watches = new Map<TabId, { readonly at: Millis; readonly looking: number }>()
@@ -37,19 +37,19 @@ export class TraceCollector {
   #isIdle = false
 
   /** `changed` is called when the timeline has grown or was replaced. */
-  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (film: MergedTimeline) => void) {
+  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (timeline: MergedTimeline) => void) {
     this.#host = host
     this.#clock = clock
     this.#changed = changed
     this.#openedAt = clock.now()
-    this.film = new MergedTimeline(participantOf)
+    this.timeline = new MergedTimeline(participantOf)
     this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
     host.resting.use()
     this.#stop = host.watching.open((from, seen) => {
       const peer = host.routes.peer(from)
-      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.film.markDisconnected(from)
-      this.film.handleReport(from, seen, clock.now())
+      if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.timeline.markDisconnected(from)
+      this.timeline.handleReport(from, seen, clock.now())
       if (this.#isIdle && !host.resting.isIdle) this.#tick()
     })
     this.#tick()
@@ -57,8 +57,8 @@ export class TraceCollector {
 
   /** Records user actions at the current time and shows them immediately. */
   do(actions: readonly UserAction[]): void {
-    this.film.do(actions, this.#clock.now())
-    this.#changed(this.film)
+    this.timeline.do(actions, this.#clock.now())
+    this.#changed(this.timeline)
   }
 
   close(): void {
@@ -75,8 +75,8 @@ export class TraceCollector {
       else if (cluster !== null) this.#addLegacyReports(peer, cluster, now)
     }
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
-    this.film.tick(now, peers)
-    this.#changed(this.film)
+    this.timeline.tick(now, peers)
+    this.#changed(this.timeline)
     this.#isIdle = this.#host.resting.isIdle
     this.#cancelTick()
     this.#cancelTick = this.#clock.wake(now + (this.#isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
@@ -98,20 +98,20 @@ export class TraceCollector {
 
   #addLegacyReports(peer: PeerTab, cluster: ClusterId, now: Millis): void {
     this.#watches.set(peer.tab, { at: now, looking: this.#watchId(peer) })
-    this.film.handleReport(peer.tab, { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) }, now)
+    this.timeline.handleReport(peer.tab, { cluster, of: 'now', until: now, events: this.#legacyReports.of(peer, now) }, now)
   }
 
   #handleLostTabs(connected: ReadonlySet<TabId>, now: Millis): void {
     for (const tab of this.#watches.keys()) {
       if (connected.has(tab)) continue
       this.#watches.delete(tab)
-      this.film.markDisconnected(tab)
+      this.timeline.markDisconnected(tab)
       this.#lost.set(tab, now)
     }
     for (const [tab, at] of this.#lost) {
       const isFinal = now - at >= FINAL_AFTER_MS
       if (isFinal || connected.has(tab)) this.#lost.delete(tab)
-      if (!connected.has(tab) && now - at >= GONE_AFTER_MS) this.film.markLost(tab, at, isFinal)
+      if (!connected.has(tab) && now - at >= GONE_AFTER_MS) this.timeline.markLost(tab, at, isFinal)
     }
   }
 }

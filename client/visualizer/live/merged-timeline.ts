@@ -83,7 +83,7 @@ export class MergedTimeline {
   }
 
   /** The merged timeline. It is replaced by a new object whenever an earlier event becomes known. */
-  get film(): RecordingTimeline {
+  get timeline(): RecordingTimeline {
     return this.#timeline
   }
 

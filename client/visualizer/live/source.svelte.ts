@@ -18,11 +18,11 @@ export class LiveSource implements Source {
 
   /** `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new object. */
   constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (isRebuilt: boolean) => void) {
-    this.#collector = new TraceCollector(host, clock, participantOf, ({ film, until }) => {
-      const isRebuilt = this.#timeline !== film
+    this.#collector = new TraceCollector(host, clock, participantOf, ({ timeline, until }) => {
+      const isRebuilt = this.#timeline !== timeline
       if (isRebuilt) {
-        this.#timeline = film
-        this.#story = new RecordingTranscript(film, null)
+        this.#timeline = timeline
+        this.#story = new RecordingTranscript(timeline, null)
       }
       this.#story.read()
       this.#until = until
@@ -31,7 +31,7 @@ export class LiveSource implements Source {
     this.#isConstructed = true
   }
 
-  get film(): RecordingTimeline {
+  get timeline(): RecordingTimeline {
     return this.#timeline
   }
 

@@ -81,7 +81,7 @@ export const ENGLISH = {
     asksAgain: (who: string, term: number) => `A majority has not said yes to ${who}. It asks again whether it could win term ${term}.`,
     votes: (who: string, areMany: boolean, candidate: string, term: number) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, term ${term}.`,
-    votesInVain: (who: string, areMany: boolean, candidate: string) =>
+    learnerVotes: (who: string, areMany: boolean, candidate: string) =>
       `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'votes of learners do' : 'the vote of a learner does'} not count.`,
     refuses: (who: string, candidate: string, reason: VoteRefusalReason) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
     /** `leaderlessMs`: how long the cluster had no leader, or null if unknown. */

@@ -23,7 +23,7 @@ interface ObservedStep {
   readonly turn: StepEvent
   readonly was: DrawnNode
   readonly is: DrawnNode
-  readonly picture: ClusterFrame
+  readonly frame: ClusterFrame
 }
 
 /** Messages that only a leader sends. */
@@ -65,7 +65,7 @@ export class NotableEvents {
       case 'turn': {
         const [was, is] = [before, after].map(({ nodes }) => nodes.find(({ id }) => id === event.node))
         if (was === undefined || is === undefined) return []
-        return this.#factsOfStep({ turn: event, was, is, picture: after })
+        return this.#factsOfStep({ turn: event, was, is, frame: after })
       }
       case 'asked':
         return [this.#submitted(event.node, event.text)]
@@ -107,7 +107,7 @@ export class NotableEvents {
   }
 
   /** Facts about vote requests and replies. */
-  #election({ turn, is, picture }: ObservedStep): readonly Fact[] {
+  #election({ turn, is, frame }: ObservedStep): readonly Fact[] {
     const facts: Fact[] = []
     const next = turn.said.find(({ type }) => type === 'TimeoutNow')
     if (next !== undefined) facts.push(factFor('election', is.id, (who) => this.#texts.turns.handsOver(who, this.#names(next.to))))
@@ -117,10 +117,10 @@ export class NotableEvents {
       if (message.type !== 'RequestVoteReply' || isPreVote(message)) continue
       const candidate = this.#names(message.to)
       if (message.yes === true) {
-        const { votes, votesInVain } = this.#texts.turns
-        const counts = doesVoteCount(is.id, nodeIn(picture, message.to) ?? is)
+        const { votes, learnerVotes } = this.#texts.turns
+        const counts = doesVoteCount(is.id, nodeIn(frame, message.to) ?? is)
         const say: Fact['say'] = (who, areMany) =>
-          counts ? votes(who, areMany, candidate, message.term) : votesInVain(who, areMany, candidate)
+          counts ? votes(who, areMany, candidate, message.term) : learnerVotes(who, areMany, candidate)
         const together = `${message.to} has votes that ${counts ? 'count' : 'do not count'} in ${message.term}`
         facts.push({ kind: 'election', nodes: [is.id], together, edits: [], say })
       } else {
@@ -203,10 +203,10 @@ export class NotableEvents {
     return [{ kind: 'election', nodes: [is.id], together: `${is.leader} is followed in ${is.term}`, edits: [], say }]
   }
 
-  #log({ turn, was, is, picture }: ObservedStep): readonly Fact[] {
+  #log({ turn, was, is, frame }: ObservedStep): readonly Fact[] {
     const facts: Fact[] = []
     const passed = turn.said.find(({ type }) => type === 'Propose')
-    if (passed !== undefined) facts.push(this.#forwarded(is.id, passed, picture))
+    if (passed !== undefined) facts.push(this.#forwarded(is.id, passed, frame))
     const { log } = this.#texts
     const dropped = quoted(droppedFrom(was, turn), this.#texts)
     if (dropped !== null) facts.push(factFor('log', is.id, (who) => log.drops(who, dropped)))
@@ -237,7 +237,7 @@ export class NotableEvents {
   }
 
   /** A round of heartbeats is one sentence. */
-  #heartbeats({ turn, was, is, picture: { nodes, faults } }: ObservedStep): readonly Fact[] {
+  #heartbeats({ turn, was, is, frame: { nodes, faults } }: ObservedStep): readonly Fact[] {
     const beats = turn.said.filter(({ type, entries }) => type === 'AppendEntries' && entries === 0)
     if (was.role !== 'leader' || beats.length < 2 || turn.now.commitIndex !== undefined) return []
     const voters = nodes.filter(({ id }) => is.voters.includes(id))

@@ -28,7 +28,7 @@ export class RecordingTimeline {
   /** Keyframes: the frame before every 500th event, without messages. */
   #keyframes: ClusterFrame[]
   /** The most recently computed frame. During playback, the next one is derived from it. */
-  #last: { readonly count: number; readonly picture: ClusterFrame }
+  #last: { readonly count: number; readonly frame: ClusterFrame }
   /** All messages, in order of sending. */
   #sent: SentMessage[]
   /** Sent messages that have not been received yet, the newest per key. */
@@ -42,7 +42,7 @@ export class RecordingTimeline {
     this.crew = crew
     this.#from = from
     this.#keyframes = [{ ...from, flights: [] }]
-    this.#last = { count: 0, picture: this.#keyframes[0]! }
+    this.#last = { count: 0, frame: this.#keyframes[0]! }
     this.#sent = from.flights.map(({ left, arrives, ...note }) => ({ note, left, arrives }))
     for (const sent of this.#sent) {
       if (sent.arrives === null) this.#unreceived.set(nameOf(sent.note), sent)
@@ -107,7 +107,7 @@ export class RecordingTimeline {
     this.#folded += folded
     this.#from = from
     this.#keyframes = [{ ...from, flights: [] }]
-    this.#last = { count: 0, picture: this.#keyframes[0]! }
+    this.#last = { count: 0, frame: this.#keyframes[0]! }
     this.#sent = this.#sent.filter((sent) => isInFlight(sent, at) || sent.left > at)
     for (const [name, sent] of this.#unreceived) if (!this.#sent.includes(sent)) this.#unreceived.delete(name)
     for (const [name, receivedAt] of this.#receivedEarly) if (receivedAt < at - SKEW_MS) this.#receivedEarly.delete(name)
@@ -117,7 +117,7 @@ export class RecordingTimeline {
     const place = this.#countUpTo(event.at)
     this.#events.splice(place, 0, event)
     this.#keyframes.length = Math.min(this.#keyframes.length, Math.floor(place / KEYFRAME_INTERVAL) + 1)
-    this.#last = { count: 0, picture: this.#keyframes[0]! }
+    this.#last = { count: 0, frame: this.#keyframes[0]! }
   }
 
   #addSent(note: MessageSummary, left: Millis): void {
@@ -149,12 +149,12 @@ export class RecordingTimeline {
   #after(count: number): ClusterFrame {
     const nearest = Math.min(Math.floor(count / KEYFRAME_INTERVAL), this.#keyframes.length - 1)
     let [done, frame] = [nearest * KEYFRAME_INTERVAL, this.#keyframes[nearest]!]
-    if (this.#last.count <= count && this.#last.count > done) [done, frame] = [this.#last.count, this.#last.picture]
+    if (this.#last.count <= count && this.#last.count > done) [done, frame] = [this.#last.count, this.#last.frame]
     for (; done < count; done++) {
       if (done === this.#keyframes.length * KEYFRAME_INTERVAL) this.#keyframes.push(frame)
       frame = this.#inOrder(frameAfter(frame, this.#events[done]!), frame)
     }
-    this.#last = { count, picture: frame }
+    this.#last = { count, frame }
     return frame
   }
 

@@ -41,27 +41,27 @@ export function practiceOf({ nodes, keeper }: Scenario, rules: Practice['rules']
 /** The time at which the scenario starts in this run, or null if the run does not suit it. */
 async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Millis | null> {
   const simulation = await PracticeSimulation.begin(practice)
-  const { film } = simulation
-  if (scenario.mayCome?.(film.frameAt(film.begins)) === false) return null
+  const { timeline } = simulation
+  if (scenario.mayCome?.(timeline.frameAt(timeline.begins)) === false) return null
   for (let until = CHECK_MS; until < TIMEOUT_MS; until += CHECK_MS) {
     await simulation.runTo(until)
-    const settled = film.events.find(({ at }) => isSettledCluster(film.frameAt(at)))
+    const settled = timeline.events.find(({ at }) => isSettledCluster(timeline.frameAt(at)))
     if (settled === undefined) continue
     if (scenario.begins === 'with a leader') return (await passesTrial(scenario, simulation, settled.at)) ? settled.at : null
     // The cluster has settled, so a scenario that needs no user action must be complete.
-    const stages = stagesOf(scenario, film.recording, film.begins)
+    const stages = stagesOf(scenario, timeline.recording, timeline.begins)
     const isComplete = stages.length === scenario.steps.length
-    return isComplete && scenario.isLucky?.(film.frameAt(stages.at(-1)!.since)) !== false ? film.begins : null
+    return isComplete && scenario.isLucky?.(timeline.frameAt(stages.at(-1)!.since)) !== false ? timeline.begins : null
   }
   return null
 }
 
 /** True if the scenario turns out as intended for a user who immediately presses the first step's button. */
-async function passesTrial(scenario: Scenario, { practice, film }: PracticeSimulation, at: Millis): Promise<boolean> {
+async function passesTrial(scenario: Scenario, { practice, timeline }: PracticeSimulation, at: Millis): Promise<boolean> {
   if (scenario.isLucky === undefined) return true
-  const [first] = stagesOf(scenario, film.recording, at)
+  const [first] = stagesOf(scenario, timeline.recording, at)
   const trial = await PracticeSimulation.begin(withActions(practice, at, first?.offers[0]?.deeds ?? []))
   const end = at + TRIAL_MS
   await trial.runTo(end)
-  return scenario.isLucky(trial.film.frameAt(end))
+  return scenario.isLucky(trial.timeline.frameAt(end))
 }

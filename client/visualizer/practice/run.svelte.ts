@@ -33,7 +33,7 @@ export class Run {
   readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
-      done: this.#isPending(offer) || wasDone(this.source.film, offer.deeds, this.chapter.since, this.playhead.at),
+      done: this.#isPending(offer) || wasDone(this.source.timeline, offer.deeds, this.chapter.since, this.playhead.at),
     })),
   )
 
@@ -72,8 +72,8 @@ export class Run {
 }
 
 /** True if all of these actions were recorded between `from` and `to`. */
-function wasDone(film: RecordingTimeline, actions: readonly UserAction[], from: Millis, to: Millis): boolean {
-  const done = film.events.flatMap((event) =>
+function wasDone(timeline: RecordingTimeline, actions: readonly UserAction[], from: Millis, to: Millis): boolean {
+  const done = timeline.events.flatMap((event) =>
     event.is === 'deed' && event.at >= from && event.at <= to ? [JSON.stringify(event.deed)] : [],
   )
   return actions.every((action) => done.includes(JSON.stringify(action)))

@@ -59,7 +59,7 @@ const SLEEP_DELAY_MS: Millis = 200
 export async function recordPractice(practice: Practice, until: Millis): Promise<Recording> {
   const simulation = await PracticeSimulation.begin(practice)
   await simulation.runTo(until)
-  return simulation.film.recording
+  return simulation.timeline.recording
 }
 
 /**
@@ -79,7 +79,7 @@ interface Fault {
 export class PracticeSimulation {
   readonly practice: Practice
   /** Grows with every call of `runTo`. */
-  readonly film: RecordingTimeline
+  readonly timeline: RecordingTimeline
   readonly #simulation: Simulation
   readonly #cluster: Cluster
   readonly #machines = new Map<NodeId, SimMachine>()
@@ -90,7 +90,7 @@ export class PracticeSimulation {
   private constructor(practice: Practice) {
     const { seed, nodes, rules, deeds: actions, keeper } = practice
     this.practice = practice
-    this.film = new RecordingTimeline({
+    this.timeline = new RecordingTimeline({
       crew: [...(keeper ? [keeper] : []), ...PARTICIPANTS].slice(0, nodes),
       from: blankFrame(-OPENING_MS),
       events: [],
@@ -100,14 +100,14 @@ export class PracticeSimulation {
       const clock = page.clock.now()
       this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
-    this.#openAll(this.film.crew)
+    this.#openAll(this.timeline.crew)
     for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
   }
 
   static async begin(practice: Practice): Promise<PracticeSimulation> {
     const begun = new PracticeSimulation(practice)
     await begun.#simulation.run(OPENING_MS)
-    begun.film.foldTo(0)
+    begun.timeline.foldTo(0)
     return begun
   }
 
@@ -133,7 +133,7 @@ export class PracticeSimulation {
 
   #record(events: readonly Event[], by: Millis): void {
     const seen = events.map((event) => (event.is === 'turn' ? { ...event, now: withoutBootstrap(event.now) } : event))
-    this.film.add(seen.map((event) => shifted(event, by)))
+    this.timeline.add(seen.map((event) => shifted(event, by)))
   }
 
   /** Starts from an existing cluster: journals with a common configuration, and tabs that remember their nodes. */

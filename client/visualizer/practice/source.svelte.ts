@@ -35,7 +35,7 @@ export class PracticeSource implements Source {
     this.#change({ is: 'begin', scenario: scenario.id, rules })
   }
 
-  get film(): RecordingTimeline {
+  get timeline(): RecordingTimeline {
     return this.#timeline
   }
 

@@ -49,9 +49,9 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
   const { beginning, simulation, sent } = running
   const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'deeds' ? request.at + MORE_MS : request.until
   await simulation.runTo(until)
-  const { crew, from } = simulation.film.recording
-  const events = simulation.film.since(sent)
-  running.sent = simulation.film.count
+  const { crew, from } = simulation.timeline.recording
+  const events = simulation.timeline.since(sent)
+  running.sent = simulation.timeline.count
   const begun = running === before ? null : { crew, from }
   const response: WorkerResponse = { begun, events, until, broken: simulation.violation?.invariant ?? null }
   postMessage(response)
@@ -66,6 +66,6 @@ async function findStart(id: Scenario['id'], rules: Practice['rules']): Promise<
 async function start(beginning: ScenarioStart): Promise<Running> {
   const simulation = await PracticeSimulation.begin(beginning.practice)
   await simulation.runTo(beginning.at)
-  simulation.film.foldTo(beginning.at)
-  return { beginning, simulation, sent: simulation.film.count - simulation.film.events.length }
+  simulation.timeline.foldTo(beginning.at)
+  return { beginning, simulation, sent: simulation.timeline.count - simulation.timeline.events.length }
 }

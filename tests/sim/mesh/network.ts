@@ -28,7 +28,7 @@ interface Endpoint {
   readonly station: Station
   events: SignalingEvents | null
   near: LocalChannelEvents | null
-  isIntroduced: boolean
+  isSignaled: boolean
   /** Arrival time of the signaling server's last event, to keep events in order. */
   newsAt: Millis
 }
@@ -65,7 +65,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   }
 
   transport(station: Station, clock: Clock): Transport {
-    const endpoint: Endpoint = { station, events: null, near: null, isIntroduced: false, newsAt: 0 }
+    const endpoint: Endpoint = { station, events: null, near: null, isSignaled: false, newsAt: 0 }
     this.#endpoints.set(station.tab, endpoint)
     const options: MeshOptions = {
       tab: station.tab,
@@ -126,8 +126,8 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     this.#isUp = isUp
     for (const endpoint of this.#endpoints.values()) {
       if (isUp) this.#join(endpoint)
-      else if (endpoint.isIntroduced) this.#notify(endpoint, (events) => events.down())
-      endpoint.isIntroduced = false
+      else if (endpoint.isSignaled) this.#notify(endpoint, (events) => events.down())
+      endpoint.isSignaled = false
     }
   }
 
@@ -151,7 +151,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     return {
       signal: (to, bytes) => {
         const other = this.#endpoints.get(to)
-        if (!endpoint.isIntroduced || other?.isIntroduced !== true) return
+        if (!endpoint.isSignaled || other?.isSignaled !== true) return
         const copy = bytes.slice()
         if (framesIn(copy) !== null) this.byServer++
         this.#notify(other, (events) => events.signal(endpoint.station.tab, copy))
@@ -163,9 +163,9 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
   #join(endpoint: Endpoint): void {
     this.simulation.after(this.prng.between(...SIGNALING_MS), () => {
-      if (!this.#isUp || endpoint.isIntroduced || endpoint.events === null || !endpoint.station.isAlive) return
-      const others = [...this.#endpoints.values()].filter(({ isIntroduced }) => isIntroduced)
-      endpoint.isIntroduced = true
+      if (!this.#isUp || endpoint.isSignaled || endpoint.events === null || !endpoint.station.isAlive) return
+      const others = [...this.#endpoints.values()].filter(({ isSignaled }) => isSignaled)
+      endpoint.isSignaled = true
       this.#notify(endpoint, (events) => events.up({ tabs: others.map(({ station }) => station.tab), ice: [] }))
       for (const other of others) this.#notify(other, (events) => events.joined(endpoint.station.tab))
     })
@@ -179,14 +179,14 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
   #died(endpoint: Endpoint): void {
     this.#endpoints.delete(endpoint.station.tab)
-    if (endpoint.isIntroduced)
+    if (endpoint.isSignaled)
       this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(endpoint))
   }
 
   #leave(endpoint: Endpoint): void {
-    if (!endpoint.isIntroduced) return
-    endpoint.isIntroduced = false
-    for (const other of this.#endpoints.values()) if (other.isIntroduced) this.#notify(other, (events) => events.left(endpoint.station.tab))
+    if (!endpoint.isSignaled) return
+    endpoint.isSignaled = false
+    for (const other of this.#endpoints.values()) if (other.isSignaled) this.#notify(other, (events) => events.left(endpoint.station.tab))
   }
 
   #openLocalChannel(endpoint: Endpoint, events: LocalChannelEvents): LocalChannel {

@@ -53,7 +53,7 @@ export class RoomBrowsers extends Browsers {
     })
   }
 
-  /** Forces a new cluster in this page, as the app's `pressForceNewCluster` does. */
+  /** Forces a new cluster in this page, as the app's `goOn` does. */
   forceNewCluster(page: SimPage): void {
     page.deliver(() => {
       const client = this.clientOf(page)

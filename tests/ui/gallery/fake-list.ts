@@ -76,7 +76,7 @@ export class FakeList {
       case 'keep-this':
         return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
       case 'go-on':
-        return this.#view({ goingOn: null, fleet: clusterOfOne() })
+        return this.#view({ goingOn: null, clusterView: clusterOfOne() })
       case 'seen-back':
         return this.#updateRecovery({ back: null })
       case 'use-that':

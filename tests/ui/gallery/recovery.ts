@@ -33,7 +33,7 @@ function apartFor(days: number, isDue = false): RecoveryView {
 
 function alone(days: number, isDue = false, panel = false): ListScreen {
   const waits: Notice = { is: 'too-few', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
-  return list({ list: here(waiting(days)), fleet: apart(days), goingOn: apartFor(days, isDue), notices: [waits] }, panel)
+  return list({ list: here(waiting(days)), clusterView: apart(days), goingOn: apartFor(days, isDue), notices: [waits] }, panel)
 }
 
 /** Ben's phone has returned and its changes are merged. Shows Ben's tab if `isOwn`, otherwise Ana's. */
@@ -44,7 +44,7 @@ function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScr
   return list({
     me: isOwn ? BEN : ANA,
     list: here([...market().map((item, i) => (i === 0 ? { ...item, done: true } : item)), ...added]),
-    fleet: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, mood: 'agree' },
+    clusterView: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, mood: 'agree' },
     goingOn: { ...TOGETHER, back: { who: BEN, me: isOwn, changes: 3 }, conflicts },
   })
 }
@@ -54,7 +54,7 @@ function newcomer(): ListScreen {
   return list({
     me: ROSE,
     list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
-    fleet: { tabs, inTouch: 2, leader: null, sending: 0, mood: 'too-few' },
+    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, mood: 'too-few' },
     notices: [{ is: 'read-along', missing: [BEN], needed: 1 }],
     goingOn: apartFor(1, true),
     can: { edit: false, take: false, undo: null, redo: null },

@@ -62,7 +62,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
     view: {
       list: { at: 'here', name: 'Island weekend', items: items() },
       me: ANA,
-      fleet: clusterOfFive(),
+      clusterView: clusterOfFive(),
       notices: [],
       elsewhere: { others: [BEN, CHI, DOV], onlyHere: false },
       missed: [],
@@ -189,14 +189,14 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'no-majority': () =>
     list({
       list: here(items({ 2: pending(2), 7: pending(1), 9: pending(2) })),
-      fleet: { ...clusterOfFive(3), sending: 3 },
+      clusterView: { ...clusterOfFive(3), sending: 3 },
       notices: [waits],
     }),
-  choosing: () => list({ fleet: { ...clusterOfFive(1), leader: null, mood: 'choosing' } }),
-  sending: () => list({ fleet: { ...clusterOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
+  choosing: () => list({ clusterView: { ...clusterOfFive(1), leader: null, mood: 'choosing' } }),
+  sending: () => list({ clusterView: { ...clusterOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
   fourteen: () =>
     list({
-      fleet: {
+      clusterView: {
         ...clusterOfFive(),
         tabs: [...clusterOfFive().tabs, ...Array.from({ length: 9 }, (_, i) => tab(`x${i}`, i % 2 === 0 ? CHI : DOV, { voter: false }))],
         inTouch: 14,
@@ -204,15 +204,17 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
     }),
   class: () => {
     const tabs = [...clusterOfFive().tabs, tab('s1', ROSE, { device: 'server' }), ...PUPILS.map((of) => tab(of.id, of, { voter: false }))]
-    return list({ fleet: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
+    return list({ clusterView: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, fleet: { ...clusterOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
-  waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
+  waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
   copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
-  apart: () => list({ list: { at: 'waiting', why: 'networks' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
-  'no-server': () => list({ list: { at: 'waiting', why: 'server' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
-  'no-links': () => list({ list: { at: 'waiting', why: 'browser' }, fleet: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  apart: () => list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  'no-server': () =>
+    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  'no-links': () =>
+    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
   'apart-here': notice({ is: 'apart' }),
   reading: () =>
     list({
@@ -221,8 +223,8 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
       ...readOnly,
     }),
   /** Ben uses the list, too, but never at the same time. */
-  'out-of-step': () => list({ fleet: clusterOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
-  empty: () => list({ list: here([], 'Game night'), fleet: clusterOfOne() }),
+  'out-of-step': () => list({ clusterView: clusterOfOne(), elsewhere: { others: [BEN], onlyHere: false }, missed: [BEN] }),
+  empty: () => list({ list: here([], 'Game night'), clusterView: clusterOfOne() }),
   'empty-together': () => list({ list: here([], 'Game night') }),
   stopped: () =>
     list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', lend: true }], ...readOnly }),
@@ -244,17 +246,17 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   renamed: () => list({ toasts: [{ id: 1, is: 'renamed', by: BEN, mine: 'Island days' }] }),
   cluster: () => list({ list: here(items({ 7: pending(1) })) }, true),
   'cluster-long-names': () => {
-    const { tabs, ...fleet } = clusterOfFive(1)
+    const { tabs, ...clusterView } = clusterOfFive(1)
     const names = ['Vermilion', 'Vermilion', 'Donaudampfschifffahrt', 'Vermilion', 'Viridian']
     const called = tabs.map((tab, i) => ({ ...tab, device: 'Windows', term: 1_234, person: { ...tab.person, name: names[i]! } }))
-    return list({ fleet: { ...fleet, tabs: called } }, true)
+    return list({ clusterView: { ...clusterView, tabs: called } }, true)
   },
   'cluster-round': () => {
-    const { tabs, ...fleet } = clusterOfFive()
+    const { tabs, ...clusterView } = clusterOfFive()
     const ways = ['straight', 'straight', { over: tabs[3]!.id }, 'straight', 'server'] as const
-    return list({ fleet: { ...fleet, tabs: tabs.map((tab, i) => ({ ...tab, device: 'laptop', way: ways[i]! })) } }, true)
+    return list({ clusterView: { ...clusterView, tabs: tabs.map((tab, i) => ({ ...tab, device: 'laptop', way: ways[i]! })) } }, true)
   },
-  'cluster-lost': () => list({ fleet: clusterOfFive(3), notices: [waits] }, true),
+  'cluster-lost': () => list({ clusterView: clusterOfFive(3), notices: [waits] }, true),
   typing: () => list({ typing: TYPING }),
   taken: () => list({ list: here(items({ 7: pending(1) }).map((item, at) => ({ ...item, ...(HOLDERS[at] && { holder: HOLDERS[at] }) }))) }),
   long: () =>

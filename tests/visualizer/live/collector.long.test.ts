@@ -16,8 +16,8 @@ function openPanel(page: SimPage): TraceCollector {
   return new TraceCollector(page.client!.host, page.clock, participantOf, () => {})
 }
 
-function narrated({ film }: TraceCollector): readonly string[] {
-  return narrateAll(film.film.recording)
+function narrated({ timeline }: TraceCollector): readonly string[] {
+  return narrateAll(timeline.timeline.recording)
     .filter(({ kind }) => kind !== 'heartbeat')
     .map(({ text }) => text)
 }
@@ -60,12 +60,12 @@ test.each([
   expect(places, sentences.join('\n')).toEqual(places.toSorted((a, b) => a - b))
   expect(places[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
   // The timeline starts with all nodes that were present, however much their clocks differ.
-  const { film } = collector.film
-  const first = film.frameAt(film.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
+  const { timeline } = collector.timeline
+  const first = timeline.frameAt(timeline.begins).nodes.map(({ term, leader }) => `${leader} leads ${term}`)
   expect(first).toEqual(Array(5).fill(`${old.id} leads ${currentTerm - 1}`))
   // No node is narrated as back if it was never away.
   expect(sentences.filter((text) => text.includes('is back'))).toEqual([])
-  expectClocksSet(film.events)
+  expectClocksSet(timeline.events)
   collector.close()
 })
 
@@ -114,8 +114,8 @@ test("an open panel's last frame matches the real nodes, and shows a crashed lea
   old.page.crash()
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(6_000)
-  const { film } = collector.film
-  const frame = film.frameAt(film.ends)
+  const { timeline } = collector.timeline
+  const frame = timeline.frameAt(timeline.ends)
   expect(frame.nodes.find(({ id }) => id === old.node.id)).toMatchObject({ state: 'gone', role: 'leader' })
   for (const node of tabs.pages.flatMap(({ nodes }) => nodes)) {
     const { deadline: _, log, ...view } = nodeViewOf(node, () => '')
@@ -124,21 +124,21 @@ test("an open panel's last frame matches the real nodes, and shows a crashed lea
     expect(drawn!.log.cells.map(({ term }) => term)).toEqual(log.cells.map(({ term }) => term))
   }
   expect(narrated(collector).filter((text) => text === `${old.node.id} is gone.`)).toHaveLength(1)
-  expectClocksSet(film.events)
+  expectClocksSet(timeline.events)
   collector.close()
 })
 
 /** Opens a panel and collects its sentences while the timeline grows. */
 function readAlong(
   page: SimPage,
-  changed?: (film: RecordingTimeline, texts: readonly string[]) => void,
+  changed?: (timeline: RecordingTimeline, texts: readonly string[]) => void,
 ): { readonly real: TraceCollector; readonly sentences: () => readonly string[] } {
-  let film: RecordingTimeline | null = null
+  let timeline: RecordingTimeline | null = null
   let story: RecordingTranscript | null = null
   const collector = new TraceCollector(page.client!.host, page.clock, participantOf, (now) => {
-    if (now.film !== film) [film, story] = [now.film, new RecordingTranscript(now.film, null)]
+    if (now.timeline !== timeline) [timeline, story] = [now.timeline, new RecordingTranscript(now.timeline, null)]
     story!.read()
-    changed?.(now.film, textsOf(story!))
+    changed?.(now.timeline, textsOf(story!))
   })
   return { real: collector, sentences: () => textsOf(story!) }
 }
@@ -154,7 +154,7 @@ test.each([4, 5, 6])('a transcript built live during an election equals one buil
   old.page.crash()
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(6_000)
-  const afterwards = new RecordingTranscript(collector.film.film, null)
+  const afterwards = new RecordingTranscript(collector.timeline.timeline, null)
   afterwards.read()
   expect(sentences()).toEqual(textsOf(afterwards))
   const { id, currentTerm } = tabs.leader!.node
@@ -182,9 +182,9 @@ test('a node that another tab of its browser adopts is narrated as gone, then as
   expect(gone, sentences().join('\n')).toBeGreaterThan(0)
   expect(back, sentences().join('\n')).toBeGreaterThan(gone!)
   // Once the other node leads alone, it removes the node of the closed tab.
-  const { film } = collector.film
+  const { timeline } = collector.timeline
   const hosted = tabs.pages.flatMap(({ nodes }) => nodes.map(({ id }) => id))
-  const drawn = film.frameAt(film.ends).nodes.filter(({ state }) => state === 'up')
+  const drawn = timeline.frameAt(timeline.ends).nodes.filter(({ state }) => state === 'up')
   expect(drawn.map(({ id }) => id)).toEqual(hosted)
   collector.close()
 })
@@ -196,7 +196,7 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   await tabs.pass(2_000)
   old.page.crash()
   await tabs.pass(2_000)
-  const last = collector.film.film
+  const last = collector.timeline.timeline
   expect(last.frameAt(last.ends).nodes.find(({ id }) => id === old.node.id)?.state).toBe('gone')
   await tabs.until('another leads', () => tabs.leader !== null && tabs.leader.node.id !== old.node.id)
   await tabs.pass(4_000)
@@ -212,8 +212,8 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   // E6: both voters are needed. The other three nodes are learners.
   expect(sentences().join('\n')).toContain(`${leader} has 2 of 2 votes.`)
   expect(sentences().join('\n')).toMatch(new RegExp(`votes? for ${leader}, but .* learners? do(?:es)? not count`))
-  const { film } = collector.film
-  const most = film.events.map(({ at }) => film.frameAt(at).nodes.map(({ votes }) => votes.length))
+  const { timeline } = collector.timeline
+  const most = timeline.events.map(({ at }) => timeline.frameAt(at).nodes.map(({ votes }) => votes.length))
   expect(Math.max(...most.flat())).toBeLessThanOrEqual(2)
   collector.close()
 })
@@ -226,9 +226,9 @@ test.each([1, 2, 3])(
     const nodes = tabs.pages.flatMap((page) => page.nodes.map(({ id: node }) => `${node} up, ${id} leads term ${currentTerm}`)).toSorted()
     for (const page of tabs.pages) {
       const [frames, texts] = [new Set<string>(), new Set<string>()]
-      const { real: collector } = readAlong(page, (film, sentences) => {
-        const drawn = film
-          .frameAt(film.ends)
+      const { real: collector } = readAlong(page, (timeline, sentences) => {
+        const drawn = timeline
+          .frameAt(timeline.ends)
           .nodes.map(({ id: node, state, leader, term }) => `${node} ${state}, ${leader} leads term ${term}`)
         frames.add(drawn.toSorted().join('; '))
         for (const text of sentences) texts.add(text)
@@ -251,7 +251,7 @@ test('elections that a tab reports again, as after a reconnect, are narrated onl
   for (const { client } of tabs.pages.filter((page) => page !== viewer)) {
     const close = client!.host.watching.open((from, seen) => {
       const read = decodeSeen(encodeSeen(seen))
-      if (read.ok && seen.of === 'past') collector.film.handleReport(from, read.value, viewer.clock.now())
+      if (read.ok && seen.of === 'past') collector.timeline.handleReport(from, read.value, viewer.clock.now())
     })
     close()
   }
@@ -288,8 +288,8 @@ test('K8: opening a panel wakes an idle cluster, which goes idle again with the 
   other!.deliver(() => void other!.client!.submit(new Uint8Array(1)))
   await tabs.pass(2_000)
   const { commitIndex } = tabs.leader!.node
-  const { film } = collector.film
-  expect(film.frameAt(film.ends).nodes.map((node) => `${node.state}, ${node.commitIndex} committed`)).toEqual(
+  const { timeline } = collector.timeline
+  expect(timeline.frameAt(timeline.ends).nodes.map((node) => `${node.state}, ${node.commitIndex} committed`)).toEqual(
     tabs.pages.map(() => `up, ${commitIndex} committed`),
   )
   collector.close()

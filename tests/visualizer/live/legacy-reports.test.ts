@@ -30,8 +30,8 @@ test('a tab of an older build gets no watch request, and is drawn from its statu
   )
   await fixture.pass(1_000)
   expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(1)
-  const { film } = collector.film
-  const drawn = film.frameAt(film.ends).nodes.find(({ id }) => id === 'n2')
+  const { timeline } = collector.timeline
+  const drawn = timeline.frameAt(timeline.ends).nodes.find(({ id }) => id === 'n2')
   expect(drawn).toMatchObject({ state: 'up', role: 'leader', term: 7, commitIndex: 39, log: { first: 41, cells: [] } })
   collector.close()
 })
@@ -53,8 +53,8 @@ test('a tab that briefly disconnects gets a new watch request, and its reports a
   )
   const drawn = async () => {
     await fixture.pass(600)
-    const { film } = collector.film
-    return film.frameAt(film.ends).nodes.find(({ id }) => id === 'n2')
+    const { timeline } = collector.timeline
+    return timeline.frameAt(timeline.ends).nodes.find(({ id }) => id === 'n2')
   }
   report({ ...fullView, term: 2, log: { first: 1, cells: [] }, commitIndex: 9 })
   expect(await drawn()).toMatchObject({ term: 2, commitIndex: 9 })

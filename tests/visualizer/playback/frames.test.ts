@@ -12,22 +12,25 @@ import { drawnIn } from './events.ts'
 const describeBytes = (bytes: Uint8Array): string => `${bytes.length} bytes`
 
 /** Records a run with many faults: crashes, lost profiles and tiny snapshots. Times are step numbers, not clock readings. */
-async function film(seed: number): Promise<{ readonly film: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
-  const film = new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] })
+async function timeline(
+  seed: number,
+): Promise<{ readonly timeline: RecordingTimeline; readonly truth: readonly (readonly [NodeId, NodeView])[] }> {
+  const timeline = new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] })
   const recorder = new Recorder(describeBytes)
   const truth: (readonly [NodeId, NodeView])[] = []
   const onTransition = (transition: Transition): void => {
-    if (transition.type !== 'started' && transition.type !== 'stepped') return film.add(recorder.handleTransition(transition, truth.length))
+    if (transition.type !== 'started' && transition.type !== 'stepped')
+      return timeline.add(recorder.handleTransition(transition, truth.length))
     truth.push([transition.node, nodeViewOf(transition.after, describeBytes)])
-    film.add(recorder.handleTransition(transition, truth.length))
+    timeline.add(recorder.handleTransition(transition, truth.length))
   }
   await runSeed({ seed, transition: onTransition, profile: { chaos: 1_500, quiet: 1_500, copies: 0 } })
-  return { film, truth }
+  return { timeline, truth }
 }
 
 describe('frames of runs with random faults', () => {
   test.each([1, 3, 5, 6])("seed %i: the frame after each step matches the node's real state", async (seed) => {
-    const { film: whole, truth } = await film(seed)
+    const { timeline: whole, truth } = await timeline(seed)
     const { recording } = whole
     expect(truth.length).toBeGreaterThan(500)
     const first = truth.findIndex((_, k) => k + 1 >= whole.begins)

@@ -46,8 +46,8 @@ function drawPractice(seed: number): Practice {
 describe('PracticeSimulation', () => {
   test('E2: a practice starts with full election timeouts of 150 to 300 ms, as its first scenario says', async () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const { film } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
-      const left = film.frameAt(0).nodes.map(({ deadline }) => deadline!)
+      const { timeline } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
+      const left = timeline.frameAt(0).nodes.map(({ deadline }) => deadline!)
       expect(left).toHaveLength(5)
       expect(Math.min(...left), `seed ${seed}`).toBeGreaterThan(148)
       expect(Math.max(...left), `seed ${seed}`).toBeLessThan(300)
@@ -61,9 +61,9 @@ describe('PracticeSimulation', () => {
       for (const at of [300, 700, 1_200]) {
         await simulation.runTo(at)
         expect(simulation.violation, `seed ${seed}`).toBeNull()
-        const { nodeViews: portraits, film } = simulation
-        const shown = film.frameAt(film.ends)
-        for (const [node, view] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${film.ends}: ${node}`).toEqual(view)
+        const { nodeViews: portraits, timeline } = simulation
+        const shown = timeline.frameAt(timeline.ends)
+        for (const [node, view] of portraits) expect(drawnIn(shown, node), `seed ${seed} at ${timeline.ends}: ${node}`).toEqual(view)
         for (const { id, state } of shown.nodes) if (state !== 'up') expect(portraits.has(id), `${state} ${id}`).toBe(state === 'paused')
         checks += portraits.size
       }
