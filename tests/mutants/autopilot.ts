@@ -157,14 +157,14 @@ export const POLICY: readonly Mutant[] = [
   mutant(
     'new members are added before urgent changes are made',
     'ours',
-    autopilot('return ( removeLeaver(cluster) ??', 'return admit(cluster) ?? removeLeaver(cluster) ??', 'autopilot'),
+    autopilot('return ( removeLeaver(cluster) ??', 'return ( admit(cluster) ?? removeLeaver(cluster) ??', 'autopilot'),
   ),
   mutant(
     'surplus nodes go before leavers',
     'ours',
     autopilot(
       'return ( removeLeaver(cluster) ?? removeSilent(cluster) ?? removeExtraNodes(cluster) ??',
-      'return removeExtraNodes(cluster) ?? removeLeaver(cluster) ?? removeSilent(cluster) ??',
+      'return ( removeExtraNodes(cluster) ?? removeLeaver(cluster) ?? removeSilent(cluster) ??',
       'autopilot',
     ),
   ),

@@ -4,7 +4,7 @@ import { RecordingTimeline } from '../playback/timeline.ts'
 import { ENGLISH, type NarrationTexts } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
 import { frameAfter } from '../playback/apply-event.ts'
-import type { StepButton, Scenario, StepContext, ScenarioStep } from './scenario-steps.ts'
+import type { StepButton, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A scenario step that has been reached, and when. */
@@ -64,7 +64,7 @@ export class ScenarioProgress {
     this.#stages.push({ since: this.#frame.at, nth, text, offers, isLast: step?.until === undefined })
   }
 
-  #context(): StepContext {
+  #context(): ScenarioContext {
     return { now: this.#frame, began: this.#began, deeds: this.#actions, name: this.#name, says: this.#texts }
   }
 }

@@ -6,7 +6,7 @@ import type { NodeNames } from '../playback/node-names.ts'
 import type { UserAction, DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
-export interface StepContext {
+export interface ScenarioContext {
   readonly now: ClusterFrame
   /** The frame at the start of the scenario. */
   readonly began: ClusterFrame
@@ -23,10 +23,10 @@ export interface StepButton {
 }
 
 export interface ScenarioStep {
-  readonly text: (context: StepContext) => string
-  readonly offers?: (context: StepContext) => readonly StepButton[]
+  readonly text: (context: ScenarioContext) => string
+  readonly offers?: (context: ScenarioContext) => readonly StepButton[]
   /** When this holds, the next step begins. The last step has none. A step whose condition already holds is skipped. */
-  readonly until?: (context: StepContext) => boolean
+  readonly until?: (context: ScenarioContext) => boolean
 }
 
 export interface Scenario {
@@ -49,17 +49,17 @@ export interface Scenario {
 }
 
 /** The node that led when the scenario began, in its current state. */
-export function oldLeader({ now, began }: StepContext): DrawnNode | null {
+export function oldLeader({ now, began }: ScenarioContext): DrawnNode | null {
   return nodeIn(now, leaderIn(began)?.id ?? null)
 }
 
 /** True if there is a leader with a later term than the initial leader's. */
-export function hasSuccessor({ now, began }: StepContext): boolean {
+export function hasSuccessor({ now, began }: ScenarioContext): boolean {
   return isLater(leaderIn(now), leaderIn(began))
 }
 
 /** True if there is a candidate with a later term than the initial leader's. */
-export function hasChallenger({ now, began }: StepContext): boolean {
+export function hasChallenger({ now, began }: ScenarioContext): boolean {
   return isLater(candidateIn(now), leaderIn(began))
 }
 
@@ -68,18 +68,18 @@ function isLater(one: DrawnNode | null, other: DrawnNode | null): boolean {
 }
 
 /** True if the initial leader is the current leader. */
-export function doesOldLead(context: StepContext): boolean {
+export function doesOldLead(context: ScenarioContext): boolean {
   const leader = leaderIn(context.now)
   return leader !== null && leader.id === oldLeader(context)?.id
 }
 
 /** True if the initial leader is not running, or cannot reach a majority. */
-export function isOldAway(context: StepContext): boolean {
+export function isOldAway(context: ScenarioContext): boolean {
   const old = oldLeader(context)
   return old?.state !== 'up' || !isMajority(context.now, sideOf(context.now, old.id))
 }
 
-export function isOldFollowing(context: StepContext): boolean {
+export function isOldFollowing(context: ScenarioContext): boolean {
   const [leader, old] = [leaderIn(context.now), oldLeader(context)]
   return leader !== null && old?.state === 'up' && old.id !== leader.id && old.leader === leader.id
 }
@@ -89,20 +89,20 @@ export function isMajority({ nodes }: ClusterFrame, some: readonly NodeId[]): bo
 }
 
 /** True if `has` holds for any edit submitted since the scenario began. */
-export function someEdit({ now, began }: StepContext, has: (edit: Edit) => boolean): boolean {
+export function someEdit({ now, began }: ScenarioContext, has: (edit: Edit) => boolean): boolean {
   return editsSince(now, began).some(has)
 }
 
-export function displayName({ name, says }: Pick<StepContext, 'name' | 'says'>, node: DrawnNode | null): string {
+export function displayName({ name, says }: Pick<ScenarioContext, 'name' | 'says'>, node: DrawnNode | null): string {
   return node === null ? says.nobody : name(node.id)
 }
 
-export function addButton({ says }: StepContext, text: string, node: DrawnNode | null | undefined): StepButton {
+export function addButton({ says }: ScenarioContext, text: string, node: DrawnNode | null | undefined): StepButton {
   return { label: says.offers.add(text), deeds: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
 /** The button that makes the node reachable again: mend, resume or restart. */
-export function restoreButtons({ says, name }: StepContext, node: DrawnNode | null): readonly StepButton[] {
+export function restoreButtons({ says, name }: ScenarioContext, node: DrawnNode | null): readonly StepButton[] {
   if (node === null) return []
   if (node.state === 'up') return [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }]
   const act = node.state === 'paused' ? 'resume' : 'open'

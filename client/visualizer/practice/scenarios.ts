@@ -29,7 +29,7 @@ import {
   oldLeader,
   type StepButton,
   type Scenario,
-  type StepContext,
+  type ScenarioContext,
 } from './scenario-steps.ts'
 import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
@@ -252,18 +252,18 @@ function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: 
   return leader !== null && has(leader, edit)
 }
 
-function hasLeft(context: StepContext): boolean {
+function hasLeft(context: ScenarioContext): boolean {
   const old = oldLeader(context)
   return context.deeds.some((action) => action.do === 'leave' && action.node === old?.id)
 }
 
 /** True if the initial leader reaches a majority again, and either leads or follows a leader. */
-function isOldBack(context: StepContext): boolean {
+function isOldBack(context: ScenarioContext): boolean {
   return !isOldAway(context) && (isOldFollowing(context) || (doesOldLead(context) && doAllFollow(context.now)))
 }
 
 /** All nodes reach each other and follow one leader. */
-function isHealed({ now }: StepContext): boolean {
+function isHealed({ now }: ScenarioContext): boolean {
   return (
     areConnected(
       now,
@@ -273,20 +273,20 @@ function isHealed({ now }: StepContext): boolean {
 }
 
 /** The old leader's side of the partition, and the other side. */
-function sidesOf({ now, began }: StepContext): readonly [here: readonly NodeId[], there: readonly NodeId[]] {
+function sidesOf({ now, began }: ScenarioContext): readonly [here: readonly NodeId[], there: readonly NodeId[]] {
   const old = leaderIn(began)
   const here = old === null ? [] : sideOf(now, old.id)
   return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
 }
 
 /** The latest edit that was agreed on the side of the partition opposite the old leader. */
-function agreedEdit(context: StepContext): Edit | undefined {
+function agreedEdit(context: ScenarioContext): Edit | undefined {
   const [, there] = sidesOf(context)
   return editsSince(context.now, context.began).findLast(({ agreed, askedOf }) => agreed && there.includes(askedOf))
 }
 
 /** An edit that is in the old leader's log but not agreed. */
-function pendingEdit(context: StepContext): Edit | undefined {
+function pendingEdit(context: ScenarioContext): Edit | undefined {
   const [here] = sidesOf(context)
   const old = oldLeader(context)
   return editsSince(context.now, context.began).findLast(
@@ -294,7 +294,7 @@ function pendingEdit(context: StepContext): Edit | undefined {
   )
 }
 
-function partitionButtons({ now, began, says }: StepContext): readonly StepButton[] {
+function partitionButtons({ now, began, says }: ScenarioContext): readonly StepButton[] {
   const old = leaderIn(began)
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []
@@ -351,12 +351,12 @@ function asleep(now: ClusterFrame): readonly DrawnNode[] {
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))
 }
 
-function sleepButtons({ now, says, name }: StepContext): readonly StepButton[] {
+function sleepButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
   const next = awake(now)
   return next === null ? [] : [{ label: says.offers.pause(name(next.id)), deeds: [{ do: 'pause', node: next.id }] }]
 }
 
-function wakeButtons({ now, says, name }: StepContext): readonly StepButton[] {
+function wakeButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
   return [{ label, deeds: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
