@@ -32,7 +32,7 @@ describe.each(PLACES)('Chromium, journals in a %s', (place) => {
     })
     expect(await page.evaluate(() => window.contract.hasBuckets)).toBe(true)
     const results = await page.evaluate((place) => window.contract.playDisk(place), place)
-    expect(results.map(({ title }) => title).join()).toContain('a full browser says full')
+    expect(results.map(({ title }) => title).join()).toContain('a write beyond the quota fails as full')
     expect(failedScenarios(results)).toEqual([])
     await page.close()
   })
