@@ -54,7 +54,7 @@ export const PACE: readonly Mutant[] = [
     pace('Math.min(Math.ceil(pace), PACE_MAX)', 'Math.ceil(Math.min(pace, Infinity * PACE_MAX))', 'clampPace'),
   ),
   mutant(
-    'a leader may tell all to wait for nothing',
+    'a leader may announce an election timeout of zero',
     'ours',
     pace('Math.max(electionMin, Math.min(', 'Math.max(0 * electionMin, Math.min(', 'clampPace'),
   ),
@@ -125,7 +125,7 @@ export const PACE: readonly Mutant[] = [
     pace('slice(1 - BEATS_MAX)', 'slice(-1 + 0 * BEATS_MAX)', 'recordHeartbeat'),
   ),
   mutant(
-    'a leader that is late again and again lets nobody wait longer',
+    'a leader whose timers keep lagging does not raise the election timeout',
     'ours',
     pace('stalls.toSorted((a, b) => b - a)[1] ?? 0', '0 * stalls.length', 'toleratedStall'),
   ),

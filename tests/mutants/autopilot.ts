@@ -100,7 +100,7 @@ export const POLICY: readonly Mutant[] = [
     autopilot('const hasNoSpareVoter = isVoter(inForce, member) && liveVoters', 'const hasNoSpareVoter = liveVoters', 'removeLeaver'),
   ),
   mutant(
-    'a silent one of four keeps its seat for minutes',
+    'a silent voter of four keeps its vote for minutes',
     'ours',
     autopilot('const isEven = inForce.voters.length % 2 === 0', 'const isEven = inForce.voters.length < 0', 'removeSilent'),
   ),
@@ -125,7 +125,7 @@ export const POLICY: readonly Mutant[] = [
     autopilot('inForce.voters.some(mayGo) ||', 'inForce.voters.length > 0 ||', 'promote'),
   ),
   mutant(
-    'the first that cannot go keeps all others',
+    'a member that cannot be removed blocks the removal of all others',
     'ours',
     autopilot(
       'cluster, next, member, farewellAt)\n    if (change !== null) return change',

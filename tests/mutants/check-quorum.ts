@@ -20,7 +20,7 @@ export const CHECK_QUORUM: readonly Mutant[] = [
     inFile('membership')('configurations.slice(Math.max(settled, 0)).every', 'configurations.slice(Math.min(settled, -1)).every'),
   ),
   mutant(
-    'a leader without answers goes on leading',
+    'a leader that gets no replies does not step down',
     'ours',
     step('stepDownIfUnanswered(turn)\n  if (hasWon', 'if (hasWon', 'step'),
     step(IMPORTED, ''),

@@ -104,12 +104,12 @@ const GATES: readonly Mutant[] = [
   mutant('the leader lets a gap pass', 'ours', GAP_PASSES),
   mutant('the leader appends commands that it has already', 'ours', REPEAT_PASSES),
   mutant(
-    'the leader looks for repeated commands only among the applied ones',
+    'the leader checks only applied commands for duplicates',
     'ours',
     gate('Math.max(this.#appended.get(session) ?? 0, this.#replica.lastSeq(session))', 'this.#replica.lastSeq(session)', '#last'),
   ),
   mutant(
-    'the leader looks for repeated commands only among those it appended itself',
+    'the leader checks only the commands that it appended itself for duplicates',
     'ours',
     gate('if (this.#term !== node.currentTerm) {', 'if (this.#term === 0) {', '#scan'),
   ),

@@ -44,7 +44,7 @@ const SAVES: readonly Mutant[] = [
     saves('return inFlight?.number ?? null', 'return null', 'requiredSave'),
   ),
   mutant(
-    'an ack waits for the save under way, not for the one still to come',
+    'an ack waits for the save in flight, not for the next one',
     'ours',
     saves(
       'if (hasUnsavedChanges(turn)) return issued.number + 1\n  return inFlight?.number ?? null',
@@ -241,7 +241,7 @@ const RUNNERS: readonly Mutant[] = [
     runner("this.stop({ why: 'broken', error })\n    }\n  }\n\n  #sendNow", 'void error\n    }\n  }\n\n  #sendNow'),
   ),
   mutant(
-    'a node goes on after it was stopped',
+    'a node continues after it was stopped',
     'ours',
     runner(
       'if (this.#stopped !== null || this.#isFrozen) return\n    for (const input of inputs)',
@@ -266,7 +266,7 @@ const RUNNERS: readonly Mutant[] = [
     runner('      this.#handleOutput(output)\n', '      this.#handleOutput(output)\n      this.#sendNow(output.send)\n', '#step'),
   ),
   mutant(
-    'wakes are named and not kept',
+    'timer deadlines are computed but not scheduled',
     'ours',
     runner('if (at >= this.#wakeAt) return', 'if (at >= this.#wakeAt || at > 0) return', '#setTimer'),
   ),

@@ -197,7 +197,7 @@ const PRE_VOTES: readonly Mutant[] = [
     election("if (node.role.name === 'leader') return asked.preVote", "if (node.role.name === 'leader') return false", 'isSticky'),
   ),
   mutant(
-    'a leader hears no real request either',
+    'a leader ignores real vote requests too',
     'decentralizedthoughts.github.io, 2020-12-12',
     election("if (node.role.name === 'leader') return asked.preVote", "if (node.role.name === 'leader') return true", 'isSticky'),
   ),

@@ -68,11 +68,11 @@ export const GONE: readonly Mutant[] = [
   mutant('a hidden tab is waited for again and again', 'ours', deaths('    this.#watched.get(tab)?.()\n', '', '#forget')),
   mutant('a tab that becomes visible again is not waited for', 'ours', deaths('    this.#watched.delete(tab)\n', '', '#forget')),
   mutant(
-    'a tab is waited for again with every look',
+    'a tab is watched again at every update',
     'ours',
     deaths('this.#locks === null || this.#watched.has(tab)', 'this.#locks === null', '#setWatched'),
   ),
-  mutant('a tab that left hears of deaths', 'ours', deaths('    this.#setWatched([])\n', '', 'end')),
+  mutant('a tab that left is still notified of closed tabs', 'ours', deaths('    this.#setWatched([])\n', '', 'end')),
   mutant(
     'locks of tabs of other machines are waited for',
     'ours',

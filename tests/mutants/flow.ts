@@ -7,7 +7,7 @@ const replication = inFile('replication')
 const snapshot = inFile('snapshot')
 
 export const FLOW: readonly Mutant[] = [
-  mutant('the number of messages under way to one member has no limit', 'ours', flow('length >= limits.appendsInFlight || ', '', 'isFull')),
+  mutant('the number of messages in flight to one member has no limit', 'ours', flow('length >= limits.appendsInFlight || ', '', 'isFull')),
   mutant(
     'a message has no limit of bytes',
     'ours',
@@ -18,7 +18,11 @@ export const FLOW: readonly Mutant[] = [
     'ours',
     flow('window, Math.max(windowMin / 2, window / 4))', 'Math.max(windowMin, window))', 'messageBytes'),
   ),
-  mutant('the window is not looked at', 'ours', flow(' || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)', ')', 'isFull')),
+  mutant(
+    'the flow control window is ignored',
+    'ours',
+    flow(' || bytesUnderWay(flow) + messageBytes(flow, limits) > flow.window)', ')', 'isFull'),
+  ),
   mutant(
     'any answer frees a message, as that to a heartbeat',
     'ours',
@@ -27,7 +31,7 @@ export const FLOW: readonly Mutant[] = [
   mutant('an ack frees all messages, also those that it does not cover', 'ours', flow('underWay.slice(newest + 1)', '[]', 'acked')),
   mutant('an ack frees the oldest message only', 'ours', flow('underWay.slice(newest + 1)', 'underWay.slice(1)', 'acked')),
   mutant(
-    'messages sent before a refusal count as under way for ever',
+    'messages sent before a rejection count as in flight forever',
     'ours',
     replication('known.matchIndex) + 1,\n    flow: clearInFlight(known.flow),', 'known.matchIndex) + 1,', 'mismatched'),
   ),

@@ -11,7 +11,7 @@ const gone = inFile('failureHints')
 export const REST: readonly Mutant[] = [
   mutant('a leader rests though an entry is not committed', 'ours', rest('node.commitIndex < lastIndex ||', '', 'isBusy')),
   mutant(
-    'a silent member keeps all awake',
+    'a silent member prevents idle mode',
     'ours',
     rest(' && repliedRecently(known)', ' && repliedRecently({ ...known, ackedSentAt: Infinity })', 'isBusy'),
   ),
@@ -37,23 +37,23 @@ export const REST: readonly Mutant[] = [
     replication('    if (known.rests && !isRestDue) continue\n', '', 'heartbeatIfDue'),
   ),
   mutant(
-    'who misses a leader that rests campaigns at once',
+    'a follower campaigns at once when its idle leader is silent',
     'ours',
     election('  if (node.rests) return leaveIdle(turn)\n', '', 'campaignIfDue'),
   ),
-  mutant('who rests is not woken by being asked for a vote', 'ours', election('  leaveIdle(turn, true)\n', '', 'handleRequestVote')),
+  mutant('a vote request does not end idle mode', 'ours', election('  leaveIdle(turn, true)\n', '', 'handleRequestVote')),
   mutant(
     'a leader that rests has no successors',
     'ours',
     farewell('(node.rests ? IDLE_HEARTBEAT : 0)', '0 * IDLE_HEARTBEAT', 'successorsOf'),
   ),
   mutant(
-    'whoever knows no leader rests before it has asked for votes',
+    'a leaderless node goes idle before it has asked for votes',
     'ours',
     rest('!hasAsked || leaderOf(before)', '(!hasAsked && false) || leaderOf(before)', 'enterIdleWithoutLeader'),
   ),
   mutant(
-    'whoever knows no leader waits a whole timeout after its rest',
+    'a leaderless node waits a whole timeout after idle mode',
     'ours',
     rest('freshDeadline(turn) - paced(node, node.settings.electionMin)', 'freshDeadline(turn)', 'leaveIdle'),
   ),

@@ -203,7 +203,7 @@ const STARTS: readonly Mutant[] = [
     birth('commitIndex: entries.length, entries }', 'commitIndex: 0, entries: [] }', 'createListNode'),
   ),
   mutant(
-    'a node that is minted to join counts as a voter',
+    'a node that is created to join counts as a voter',
     'ours',
     minting(
       '{ term: 0, votedFor: null, commitIndex: 0, entries: [] }',

@@ -23,7 +23,7 @@ export const KEEPING: readonly Mutant[] = [
     inFile('autopilot')('leavingSince(cluster)', '-Infinity', 'promote'),
   ),
   mutant(
-    'a keeper that stops does not wait until the tabs can go on',
+    'a stopping keeper does not wait until the tabs have a quorum without it',
     'ours',
     inFile('headlessMember')('timeout > 0 && isNeeded(this.client.host)', 'timeout < 0', 'close'),
   ),

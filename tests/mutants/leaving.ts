@@ -49,7 +49,7 @@ const FAREWELLS: readonly Mutant[] = [
     ),
   ),
   mutant(
-    'no removal goes with a farewell, so the last of two cannot go on',
+    'a farewell has no removal entry, so the last of two voters loses its quorum',
     'etcd#10563',
     farewell('return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval)', 'return getsRemoval(node.id)', 'withOwnRemoval'),
   ),

@@ -24,12 +24,12 @@ export const LISTS: readonly Mutant[] = [
     setters('  if (!changes && back === undefined) return\n', '', 'mark'),
   ),
   mutant(
-    'an item that somebody has can be taken without having seen them',
+    'a taken item can be taken without having seen its holder',
     'ours',
     list('taken && had !== null && !isSeen', "taken && had !== null && had === ''", '#take'),
   ),
   mutant(
-    'a give-back takes the item from whoever has it by then',
+    'a give-back releases the item whichever user holds it by then',
     'ours',
     list('taken || (had !== null && isSeen)', 'taken || had !== null', '#take'),
   ),
@@ -64,12 +64,12 @@ export const LISTS: readonly Mutant[] = [
     past("(was === null ? 'other' : 'text')", "(was === null ? 'other' : 'other')", 'kindOf'),
   ),
   mutant(
-    'an edit that goes on with another forgets which text was there before both',
+    'an edit that continues another forgets the text from before both',
     'ours',
     past('{ ...event, was: this.#drop(begun).was }', '(this.#drop(begun), event)', 'change'),
   ),
   mutant(
-    'edits of two people within a minute are told as one',
+    'edits of two users within a minute become one history event',
     'ours',
     past('sessionOf(last.by)?.[0] === sessionOf(by)?.[0] ? n : null', 'n', '#coalescedWith'),
   ),

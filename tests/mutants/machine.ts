@@ -13,7 +13,7 @@ const proposal = inFile('proposal')
 
 export const MACHINE: readonly Mutant[] = [
   mutant(
-    'a replica that disagrees goes on',
+    'a replica continues after a checksum mismatch',
     'ours',
     checksums('return isSameHash(own.hash(), hash)', 'return isSameHash(own.hash(), own.hash()) || hash.length < 0', 'agrees'),
   ),
@@ -68,7 +68,7 @@ export const MACHINE: readonly Mutant[] = [
     proposal("role.name === 'leader' && role.transfer === null) append", "role.name === 'leader') append", 'mark'),
   ),
   mutant(
-    'a replica that differs goes on',
+    'a diverged replica keeps running',
     'ours',
     host('return this.#handleMismatch(replica.stop.index)', 'void runner.stop', '#afterStep'),
   ),
@@ -90,7 +90,7 @@ export const MACHINE: readonly Mutant[] = [
   ),
   mutant('a node that cannot apply the current level campaigns', 'ours', node('if (node.abstains) return false\n', '', 'mayCampaign')),
   mutant(
-    'a node that cannot apply the current level goes on leading',
+    'a leader that cannot apply the current level does not step down',
     'ours',
     election("if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)\n}", '}', 'abstain'),
   ),
@@ -101,7 +101,7 @@ export const MACHINE: readonly Mutant[] = [
     autopilot('b.since - a.since', 'a.since - b.since', 'updateLevels'),
   ),
   mutant(
-    'a leader is told to step down in every turn',
+    'a leader is asked to step down in every step',
     'ours',
     marks("return node.abstains ? null : { type: 'abstain' }", "return { type: 'abstain' }", 'due'),
   ),

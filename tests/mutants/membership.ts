@@ -99,7 +99,7 @@ const MECHANISM: readonly Mutant[] = [
     ),
   ),
   mutant(
-    'a leader that removed itself goes on leading',
+    'a leader that removed itself does not step down',
     'etcd 8b0d0e9',
     membership(
       'isVoter(configurationOf(node), node.id)) return\n  becomeFollower',

@@ -40,14 +40,14 @@ export const OUTBOX: readonly Mutant[] = [
     'ours',
     writer('outbox.settle(room, session, settled)', 'outbox.settle(room, session, settled + 1)', '#writeSettled'),
   ),
-  mutant('a closing page does not keep the commands that are not agreed', 'ours', client('    this.#store.flush()\n', '', 'leave')),
+  mutant('a closing page does not persist its pending commands', 'ours', client('    this.#store.flush()\n', '', 'leave')),
   mutant(
-    'commands that take long to be agreed are never kept',
+    'commands that stay pending for long are never persisted',
     'ours',
     writer('&& !this.#isWriting) this.#scheduleFlush(WRITE_DELAY_MS)', '&& !this.#isWriting) {}', 'put'),
   ),
   mutant(
-    'commands that another page kept stay, if a number was filled that no page had to keep',
+    'commands that another page stored remain if a filled number was never stored',
     'ours',
     writer('    outbox.drop(room, session).catch', '    if (this.#written.get(session) !== 0) outbox.drop(room, session).catch', 'drop'),
   ),
@@ -57,7 +57,7 @@ export const OUTBOX: readonly Mutant[] = [
     writer('for (const session of new Set(due.map((one) => one.session))) this.#writeSettled(session)', '', 'flush'),
   ),
   mutant(
-    'the locks of sessions that are brought to an end already are kept',
+    'the locks of finished sessions are not released',
     'ours',
     left('    for (const lock of taken) this.#held.release(lock)\n', '', 'takeOver'),
   ),
@@ -88,7 +88,7 @@ export const COPIES: readonly Mutant[] = [
     routes('(incarnation < seen.incarnation || (incarnation', '(incarnation < 0 || (incarnation', '#isClone'),
   ),
   mutant(
-    'a copied profile is not told apart from its original',
+    'a cloned profile is not distinguished from its original',
     'ours',
     routes(' || (incarnation === seen.incarnation && nonce !== seen.nonce)', '', '#isClone'),
   ),
@@ -97,14 +97,14 @@ export const COPIES: readonly Mutant[] = [
     'ours',
     host('    this.routes.own({ node: saved.node, incarnation: saved.incarnation, nonce: saved.nonce })\n', '', 'add'),
   ),
-  mutant('a copy is never refused', 'ours', copies("    transport.refuse(tab, 'copied')\n", '', '#suspect')),
+  mutant('a clone is never refused', 'ours', copies("    transport.refuse(tab, 'copied')\n", '', '#suspect')),
   mutant(
-    'a copy that learns that it is one goes on',
+    'a node that learns that it is a clone keeps running',
     'ours',
     host("if (reason === 'copied') for (const runner of this.#runners.values()) runner.stop({ why: 'copied' })", '', '#handleRefusal'),
   ),
   mutant(
-    'a hello that is still under way makes a tab count as a copy',
+    'a HELLO that is still in flight makes a tab count as a clone',
     'ours',
     copies('if (this.#routes.clonesOf(tab).length === 0) return\n', '', '#suspect'),
   ),

@@ -27,7 +27,7 @@ export const PROPOSERS: readonly Mutant[] = [
     proposals("const from = reason === 'gap' ? expected : seq", 'const from = seq', 'refused'),
   ),
   mutant(
-    'a number that cannot be found is not filled',
+    'a missing sequence number is not filled',
     'ours',
     proposals(
       'if (isMissing && expected > queue.settled) this.#fill(queue, expected)',
@@ -107,13 +107,13 @@ export const PROPOSERS: readonly Mutant[] = [
     inFile('proposals')('if (!is(waiting)) return false', 'return false', 'isHeldBack'),
   ),
   mutant(
-    'a guest confirms refusals that others will look for',
+    'a guest confirms refusals that other tabs still need',
     'ours',
     proposals('queue.unconfirmedFrom = Math.min(queue.unconfirmedFrom, seq)', 'void seq', 'keepResult'),
   ),
-  mutant('an edit is not kept until it is agreed', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue')),
+  mutant('a pending edit is not persisted', 'ours', proposals('    this.#store.put(session, seq, bytes)\n', '', 'enqueue')),
   mutant(
-    'any number of commands is under way',
+    'the number of commands in flight has no limit',
     'ours',
     proposals('if (++inFlight > LIMITS.proposalsInFlight)', 'if (++inFlight > Infinity)', 'due'),
   ),

@@ -15,7 +15,7 @@ export const GOING_ON: readonly Mutant[] = [
     inFile('newCluster')('(isMinority ? step : -step)', '(isMinority ? -step : -step)', 'nextClusterId'),
   ),
   mutant(
-    'what two clusters both changed is as whoever comes back had it',
+    'a value that two clusters both changed is taken from the returning cluster',
     'ours',
     inFile('diff')("=== 'no' ? 'new' : 'conflict'", "=== 'no' ? 'new' : 'old'", '#pickWinner'),
   ),
@@ -35,12 +35,12 @@ export const GOING_ON: readonly Mutant[] = [
     inFile('admission')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#check'),
   ),
   mutant(
-    'a leader whose tab becomes hidden goes on leading',
+    'a leader whose tab becomes hidden does not transfer leadership',
     'ours',
     autopilot('(!isSeen(own) || editor', '(isSeen(own) && editor', 'isOnDeviceInUse'),
   ),
   mutant(
-    'the tab in which somebody edits becomes leader, however many machines there are',
+    'the tab in which a user edits becomes leader, however many machines there are',
     'ours',
     autopilot('.size !== 2) return false', '.size < 2) return false', 'isOnDeviceInUse'),
   ),
@@ -64,12 +64,12 @@ export const GOING_ON: readonly Mutant[] = [
     members('Math.max(peer.ackedSentAt, peer.since, asksSince)', 'Math.max(peer.ackedSentAt, peer.since, 0 * asksSince)', 'lastContact'),
   ),
   mutant(
-    'with two voters, neither goes on alone while the addition of the other is not committed',
+    'with two voters, neither continues alone while the addition of the other is uncommitted',
     'ours',
     members('(isHeldUp && !isInEveryMajority(node))', 'isHeldUp', 'clusterStatus'),
   ),
   mutant(
-    'a voter is removed while a change is in flight, though others could go on without the leader',
+    'a voter is removed while a change is in flight, though the others have a quorum without the leader',
     'ours',
     membership('isVoter(next, node.id) && isInEveryMajority(node)', 'isVoter(next, node.id)', 'isChangeAllowed'),
     members('(isHeldUp && !isInEveryMajority(node))', '(isHeldUp && !isInEveryMajority(node) && node.currentTerm < 0)', 'clusterStatus'),

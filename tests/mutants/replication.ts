@@ -102,7 +102,7 @@ const FOLLOWERS: readonly Mutant[] = [
     replication('contradicts(node, entry)', 'contradicts(node, { ...entry, index: Infinity })', 'handleAppendEntries'),
   ),
   mutant(
-    'a refusal tells nothing of where to look (5.3)',
+    'a rejection has no backtracking hint (5.3)',
     'LogCabin fcbacbb',
     replication(
       'const hintIndex = log.lastIndexOfTermAtMost(prevLogTerm, prevLogIndex)',
@@ -247,7 +247,7 @@ const LEADERS: readonly Mutant[] = [
     election("appendAsLeader(turn, [{ type: 'noop' }])", 'appendAsLeader(turn, [])', 'becomeLeader'),
   ),
   mutant(
-    'a leader that removed itself says nothing more',
+    'a leader that removed itself stops sending',
     'thesis 4.2.2',
     replication('|| !isVoter(configurationOf(node), node.id)', '|| false', 'replicate'),
   ),

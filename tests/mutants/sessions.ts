@@ -31,8 +31,8 @@ export const SESSIONS: readonly Mutant[] = [
     'ours',
     sessions('sessions.#forgottenAt = forgottenAt', 'void forgottenAt', 'restore'),
   ),
-  mutant('sessions expire below the level that brought it', 'ours', sessions('if (!this.#isExpiring) return\n', '', 'expire')),
-  mutant('a session that a snapshot brought never expires', 'ours', sessions('    sessions.beginExpiry()\n', '', 'restore')),
+  mutant('sessions expire below the level that introduced expiry', 'ours', sessions('if (!this.#isExpiring) return\n', '', 'expire')),
+  mutant('a session restored from a snapshot never expires', 'ours', sessions('    sessions.beginExpiry()\n', '', 'restore')),
   mutant(
     'the oldest session is forgotten, not the one used longest ago',
     'thesis 6.3',
@@ -77,12 +77,12 @@ export const SESSIONS: readonly Mutant[] = [
     ),
   ),
   mutant(
-    'a page begins another session while commands are under way',
+    'a page starts another session while commands are in flight',
     'ours',
     proposals('if (waiting.size > 0 || !machine.isStale(session)) return', 'if (!machine.isStale(session)) return', 'expire'),
   ),
   mutant(
-    'a page keeps to a session that may expire',
+    'a page keeps using a session that may expire',
     'ours',
     proposals('if (waiting.size > 0 || !machine.isStale(session)) return', 'if (waiting.size >= 0) return', 'expire'),
   ),
@@ -130,7 +130,7 @@ export const SESSIONS: readonly Mutant[] = [
     trace("slot === null || (command.type !== 'add' &&", "slot !== null || (command.type !== 'add' &&", 'inferResult'),
   ),
   mutant(
-    'an expired command counts as applied though somebody else did the same',
+    'an expired command counts as applied though another user made the same change',
     'ours',
     trace(
       "(command.type !== 'add' && slot.setBy[COMMANDS[command.type].sets] !== id)",

@@ -200,7 +200,7 @@ const STORED: readonly Mutant[] = [
     replay("  if (hashOf(bytes) !== record.hash) return 'a snapshot of another hash'\n", '', 'addChunk'),
   ),
   mutant(
-    'a stored snapshot may lack its last pieces',
+    'a stored snapshot may be missing its last chunks',
     'ours',
     replay(
       'return installing !== null && compaction === null',

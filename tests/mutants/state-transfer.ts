@@ -12,7 +12,7 @@ export const LENDING: readonly Mutant[] = [
     lending('const index = replica.lastApplied', 'const index = log.lastIndex', '#newest'),
   ),
   mutant(
-    'a node that is lent a copy stays in its old term',
+    'a node that receives a state transfer stays in its old term',
     'ours',
     snapshot('Math.max(node.currentTerm, snapshot.term)', 'node.currentTerm', 'installTransferred'),
   ),
@@ -31,7 +31,7 @@ export const LENDING: readonly Mutant[] = [
     snapshot('leaderOf(node) !== null || isMember(configurationOf(node), node.id)', 'leaderOf(node) !== null', 'installTransferred'),
   ),
   mutant(
-    'a copy at second hand counts as that of a member',
+    'a second-hand copy counts as the log of a member',
     'ours',
     inFile('reconciler')(
       'this.#held.locks === null || !isMember(configurationIn(read.value), record.node)',

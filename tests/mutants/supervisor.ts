@@ -168,7 +168,7 @@ const LOCKS: readonly Mutant[] = [
     newNodes('const node = randomId()', 'const node = options.remembered.get(room) ?? randomId()', 'createJoiningNode'),
   ),
   mutant(
-    'a copied node is taken again at the next start',
+    'a cloned node is adopted again at the next start',
     'ours',
     client("stopped.why === 'copied'", "stopped.why === 'broken' && stopped.error === 0", '#handleStopped'),
   ),

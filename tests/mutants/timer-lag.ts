@@ -12,7 +12,7 @@ export const PUNCTUALITY: readonly Mutant[] = [
   mutant('a late leader hands over to another late one', 'ours', autopilot('!isLate(voter) && isLive', 'isLive', 'couldLead')),
   mutant('a tab that cannot be seen counts as on time', 'ours', autopilot('?.late ?? true', '?.late ?? false', 'isLate')),
   mutant(
-    'a late leader hands over to a node that it does not hear',
+    'a lagging leader transfers leadership to a silent node',
     'ours',
     autopilot('!isLate(voter) && isLive(cluster, voter) &&', '!isLate(voter) &&', 'couldLead'),
   ),
@@ -31,5 +31,5 @@ export const PUNCTUALITY: readonly Mutant[] = [
   mutant('one stall makes a tab late', 'ours', punctuality('late > SAMPLES / 2', 'late > 0', '#addSample')),
   mutant('a tab is never late', 'ours', punctuality('late > SAMPLES / 2', 'late > SAMPLES', '#addSample')),
   mutant('a tab that is on time again still counts as late', 'ours', punctuality('STAYS_LATE: Millis = 30_000', 'STAYS_LATE: Millis = 0')),
-  mutant('a tab does not say that it is late', 'ours', hello('hello.late, ...optional', 'false, ...optional', 'encodeHello')),
+  mutant('a tab does not report that its timers lag', 'ours', hello('hello.late, ...optional', 'false, ...optional', 'encodeHello')),
 ]

@@ -9,17 +9,17 @@ const GOES_ON = '(!isEven || asked.from < node.id)'
 
 export const GIVING_WAY: readonly Mutant[] = [
   mutant(
-    'no candidate gives way to one that asked first',
+    'no candidate defers to one that asked first',
     'ours',
     election(GIVES_WAY, 'if (asked.term < 0) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
-    'candidates give way also to one that cannot win',
+    'candidates defer even to one that cannot win',
     'ours',
     election(GIVES_WAY, 'if (asked.preVote || node.settings.preVote) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
-    'no node gives way to a candidate that has a majority of pre-votes',
+    'no node defers to a candidate that has a majority of pre-votes',
     'ours',
     election(GIVES_WAY, 'if (asked.preVote && granted) deferToCandidate', 'handleRequestVote'),
   ),
@@ -29,12 +29,12 @@ export const GIVING_WAY: readonly Mutant[] = [
     election(GIVES_WAY, 'if (!asked.preVote || granted) deferToCandidate', 'handleRequestVote'),
   ),
   mutant(
-    'a candidate gives way again and again',
+    'a candidate defers without limit',
     'ours',
     election("if (role.name !== 'follower' || role.graced) return", "if (role.name !== 'follower') return", 'deferToCandidate'),
   ),
   mutant(
-    'a node that gives way campaigns sooner for it',
+    'deferring to a candidate shortens the election timeout',
     'ours',
     election(
       'Math.max(role.deadline, moment.now + paced(node, node.settings.heartbeat))',
@@ -42,10 +42,10 @@ export const GIVING_WAY: readonly Mutant[] = [
       'deferToCandidate',
     ),
   ),
-  mutant('if two candidates ask each other, both give way', 'ours', election(GOES_ON, 'true', 'deferToCandidate')),
-  mutant('if two candidates ask each other, neither gives way', 'ours', election(GOES_ON, 'false', 'deferToCandidate')),
+  mutant('if two candidates ask each other, both defer', 'ours', election(GOES_ON, 'true', 'deferToCandidate')),
+  mutant('if two candidates ask each other, neither defers', 'ours', election(GOES_ON, 'false', 'deferToCandidate')),
   mutant(
-    'if two candidates ask each other, the one with the longer log gives way',
+    'if two candidates ask each other, the one with the longer log defers',
     'ours',
     election(GOES_ON, 'asked.from < node.id', 'deferToCandidate'),
   ),
