@@ -35,13 +35,16 @@ const UNSEEN: NodeView = {
   voters: [],
 }
 
-function afterStep(frame: ClusterFrame, { at, node: id, now }: StepEvent): ClusterFrame {
+function afterStep(frame: ClusterFrame, { at, node: id, now, heard, said }: StepEvent): ClusterFrame {
   const known = frame.nodes.find((node) => node.id === id)
   const before: DrawnNode = known ?? { ...UNSEEN, id, timerSince: at, state: 'up' }
   const { votes, voters } = { ...before, ...now }
+  // A step reports only what changed, and an earlier one may be missing from a live trace. These messages imply a lower bound for the term.
+  const implied = [...heard, ...said].filter(({ type, yes }) => type === 'AppendEntries' || (now.role === 'leader' && yes === true))
   const node: DrawnNode = {
     ...before,
     ...now,
+    term: now.term ?? Math.max(before.term, ...implied.map(({ term }) => term)),
     // Tabs of older builds report the votes of learners, too.
     votes: votes.filter((voter) => doesVoteCount(voter, { voters })),
     log: now.log === undefined ? before.log : spliceLog(before.log, now.log),
