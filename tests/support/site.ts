@@ -88,7 +88,7 @@ export function emptyPage(): string {
 
 /**
  * Spawns the server and resolves once it listens. `within` is a command prefix, and `settings` are the environment variables of
- * docs/running.md.
+ * docs/running.md. `serverArgs` tell Node which server to run.
  */
 export async function spawnServer(
   dist: string,
@@ -96,8 +96,8 @@ export async function spawnServer(
   host = 'localhost',
   within: readonly string[] = [],
   settings: Readonly<Record<string, string>> = {},
+  serverArgs: readonly string[] = PACKED === '' ? ['--import', 'tsx', 'server/main.ts'] : [PACKED],
 ): Promise<{ readonly child: ChildProcess; readonly port: number }> {
-  const serverArgs = PACKED === '' ? (['--import', 'tsx', 'server/main.ts'] as const) : ([PACKED] as const)
   const [program, ...rest] = [...within, process.execPath, ...serverArgs]
   const child = spawn(program, rest, {
     cwd: ROOT,

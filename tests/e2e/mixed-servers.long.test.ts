@@ -1,0 +1,93 @@
+/** Pages, rooms and servers of release 17beb1e work with current ones, in both directions. */
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
+import { untilAgreed } from '../support/force-new-cluster.ts'
+import { releasedPage } from '../support/released-page.ts'
+import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RoomEnvironment, SEATS, until } from '../support/room-tab.ts'
+import { builtPage, spawnServer } from '../support/site.ts'
+import type { Tab } from '../support/tab.ts'
+
+const released = unpackReleasedPrograms()
+const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
+let server: { readonly child: ChildProcess; readonly port: number } | null = null
+
+async function stopServer(): Promise<void> {
+  if (server?.child.kill('SIGTERM') === true) await once(server.child, 'exit')
+}
+
+/** Replaces the running server, on the same port and with the same folder. Either one serves the current page. */
+async function runServer(build: 'released' | 'current'): Promise<string> {
+  await stopServer()
+  const program = build === 'released' ? [released.server] : undefined
+  server = await spawnServer(await builtPage(), server?.port ?? 0, 'localhost', [], { KEEP: join(folder, 'lists') }, program)
+  return `http://localhost:${server.port}/`
+}
+
+const environment = new TestEnvironment(async () => ({ url: await runServer('released'), close: stopServer }))
+const rooms = new RoomEnvironment()
+afterAll(async () => {
+  await rooms.close()
+  await environment.close()
+  released.remove()
+  rmSync(folder, { recursive: true })
+})
+
+/** Adds an item in each tab in turn. Waits until every tab has it agreed. */
+async function editInEach(scenario: Scenario, tabs: readonly Tab[], prefix: string): Promise<void> {
+  for (const tab of tabs) {
+    await tab.add(`${prefix} ${tab.name}`)
+    for (const other of tabs) await untilAgreed(scenario, other, `${prefix} ${tab.name}`)
+  }
+}
+
+test('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS|ERR_CONNECTION_(?:REFUSED|RESET)|WebSocket connection/)
+    for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, '17beb1e')
+    const older = await scenario.createList('old', 'Older', 'Both ages')
+    await older.add('Tent')
+    await enableKeeper(older)
+    await untilServerLeads(scenario, older)
+    await older.close()
+
+    const newer = await scenario.open('new', 'Newer', older.link)
+    await untilAgreed(scenario, newer, 'Tent')
+    const again = await scenario.open('old', 'Again', older.link)
+    await editInEach(scenario, [newer, again], 'before')
+
+    await runServer('current')
+    await untilServerLeads(scenario, newer)
+    const late = await scenario.open('old-late', 'Late', older.link)
+    await untilAgreed(scenario, late, 'Tent')
+    await editInEach(scenario, [newer, again, late], 'after')
+    expect(await scenario.agree()).toEqual(['Tent', 'before Newer', 'before Again', 'after Newer', 'after Again', 'after Late'])
+  }))
+
+test.each([
+  ['released', ['old', 'new', 'old']],
+  ['current', ['new', 'old', 'new']],
+] as const)('N12: released and current room libraries share a room on a %s server, also after its creator leaves', async (build, ages) => {
+  await environment.site()
+  const options = SEATS.replace('start:', `server: '${await runServer(build)}flotilla', start:`)
+  const tabs = []
+  for (const [k, age] of ages.entries()) {
+    const { context } = await rooms.machine(`${age}${k}`)
+    if (age === 'old') await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+    tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
+  }
+  const [creator, ...others] = tabs
+  await until('all three are here', async () => (await others[1]!.view()).people.length === 3)
+  const counts = []
+  for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
+  await creator!.page.close()
+  for (const tab of others) counts.push(await tab.do('count'))
+  expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
+  for (const tab of others) await tab.page.close()
+})
