@@ -18,7 +18,7 @@ export interface ServerLimits {
   /** Behind a trusted proxy only the total applies, because all connections come from one address. */
   readonly tcp: TcpLimits
   readonly connects: Rate
-  /** Signals per socket. Generous, because a tab that joins a full room signals every peer at once. */
+  /** Signals per socket; see also `keeperSignalCost`. Generous, because a tab that joins a full room signals every peer at once. */
   readonly signals: Rate
   /** Signal bytes per IP address. */
   readonly addressBytes: Rate

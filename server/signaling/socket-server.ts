@@ -4,7 +4,9 @@
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
+import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import {
+  keeperSignalCost,
   readJoinRequest,
   readKeepRequest,
   readSignalRequest,
@@ -16,6 +18,7 @@ import {
   type SignalingRefusal,
   type ServerToClient,
   type RelayedSignal,
+  type SignalRequest,
 } from '../../shared/signaling.ts'
 import { addressKey, forwardedAddress } from '../ip-address.ts'
 import { Connections, FRAME_BYTES } from './connections.ts'
@@ -55,6 +58,8 @@ interface OpenSocket {
   readonly socket: TabSocket
   readonly address: string
   seat: RoomSlot | null
+  /** The answer to a join in the handshake, until the client's `join` event has received it too. */
+  welcome: Answer<Joined> | null
   signals: Bucket | undefined
   malformed: number
   joinTimer: NodeJS.Timeout | undefined
@@ -164,6 +169,7 @@ export class SocketServer {
       socket,
       address: this.#addressOf(socket.request, socket.handshake.address),
       seat: null,
+      welcome: null,
       signals: undefined,
       malformed: 0,
       joinTimer: undefined,
@@ -177,18 +183,29 @@ export class SocketServer {
     socket.onAny((event: unknown, ...args: readonly unknown[]) => this.#receive(client, event, args))
     socket.on('disconnect', () => this.#close(client))
     socket.on('error', () => this.#countMalformed(client))
+    const request: unknown = socket.handshake.auth['join']
+    if (request === undefined) return
+    const welcome = this.#join(client, request)
+    client.welcome = welcome
+    this.#reply(client, welcome, () => socket.emit('welcome', welcome))
   }
 
   #receive(client: OpenSocket, event: unknown, args: readonly unknown[]): void {
     const last = args.at(-1)
     const reply = typeof last === 'function' ? (answer: Answer<object>) => void last(answer) : () => {}
-    const answered = (answer: Answer<object>): void => {
-      if (!answer.ok) this.count(`refused:${answer.refusal}`)
-      reply(answer)
-      if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#countMalformed(client)
-    }
-    if (event === 'keep') void this.#queueKeep(client, args[0]).then(answered)
+    const answered = (answer: Answer<object>): void => this.#reply(client, answer, reply)
+    if (event === 'join' && client.welcome !== null) {
+      // Clients repeat the handshake's join as an event, for older servers. It is the same request, so it is not counted again.
+      reply(client.welcome)
+      client.welcome = null
+    } else if (event === 'keep') void this.#queueKeep(client, args[0]).then(answered)
     else answered(this.#answer(client, event, args[0]))
+  }
+
+  #reply(client: OpenSocket, answer: Answer<object>, send: (answer: Answer<object>) => void): void {
+    if (!answer.ok) this.count(`refused:${answer.refusal}`)
+    send(answer)
+    if (!answer.ok && (answer.refusal === 'malformed' || answer.refusal === 'unknown-event')) this.#countMalformed(client)
   }
 
   #answer(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
@@ -223,16 +240,18 @@ export class SocketServer {
       ok: true,
       tabs: decision.others.map((other) => other.tab),
       ice,
+      weighted: true,
       ...(stun === null ? {} : { stun }),
       ...keeper?.statusOf(seat.room),
     }
   }
 
   #signal(client: OpenSocket, value: unknown): Answer<object> {
-    const signals = take(client.signals, this.#options.limits.signals, performance.now())
+    const request = readSignalRequest(value)
+    const cost = request === null || request === 'too-large' ? 1 : costOf(request, client.seat)
+    const signals = take(client.signals, this.#options.limits.signals, performance.now(), cost)
     if (signals === null) return refuse('too-fast')
     client.signals = signals
-    const request = readSignalRequest(value)
     if (request === null) return refuse('malformed')
     if (request === 'too-large') return refuse('too-large')
     if (client.seat === null) return refuse('not-joined')
@@ -348,6 +367,10 @@ export class SocketServer {
 }
 
 const refuse = (refusal: SignalingRefusal): { readonly ok: false; readonly refusal: SignalingRefusal } => ({ ok: false, refusal })
+
+function costOf({ to, bytes }: SignalRequest, sender: RoomSlot | null): number {
+  return sender !== null && (isKeeper(to) || isKeeper(sender.tab)) ? keeperSignalCost(bytes.byteLength) : 1
+}
 
 function listenOn(http: HttpServer, admits: (request: IncomingMessage) => boolean): Io {
   return new Server(http, {

@@ -4,13 +4,16 @@ import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { take, type Bucket } from '../token-bucket.ts'
 import {
+  keeperSignalCost,
   readJoined,
   readKeepStatus,
   readRefusal,
   readSignal,
   readTabEvent,
+  type Answer,
   type ClientToServer,
   type IceServer,
+  type Joined,
   type JoinRequest,
   type KeepRequest,
   type SignalingRefusal,
@@ -18,6 +21,7 @@ import {
   type SignalRequest,
 } from '../signaling.ts'
 import { retryDelay } from '../mesh/backoff.ts'
+import { isKeeper } from '../mesh/tab-id.ts'
 import type { OpenSignaling, SignalingClient, SignalingEvents } from '../mesh/types.ts'
 
 interface Options {
@@ -53,6 +57,8 @@ export function connectSignaling({ url, request, clock, agent }: Options, events
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
     transports: [...TRANSPORTS],
+    // Joining with the CONNECT packet saves a round trip.
+    auth: { join: request },
     tryAllTransports: true,
     timeout: WEBSOCKET_TIMEOUT,
     reconnectionDelay: 200,
@@ -78,6 +84,7 @@ class SignalingSession {
   readonly #clock: Clock
   readonly #events: SignalingEvents
   #isUp = false
+  #isWeighted = false
   #isClosed = false
   /** The last attempt to connect failed, so the next one may be seconds away. */
   #isFailing = false
@@ -152,23 +159,28 @@ class SignalingSession {
     manager.timeout(this.#beginsWithPolling ? POLLING_TIMEOUT : this.#websocketTimeout)
   }
 
+  /** Older servers ignore the join in `auth`. A current server has answered it with `welcome` before it receives this event. */
   #join(): void {
     const { id } = this.#socket
     this.#socket.timeout(JOIN_TIMEOUT).emit('join', this.#request, (error: Error | null, answer: unknown) => {
-      if (this.#isClosed || this.#socket.id !== id) return
-      const joined = error === null ? readJoined(answer) : null
-      if (joined?.ok === true) {
-        this.#failures = 0
-        this.#websocketTimeout = WEBSOCKET_TIMEOUT
-        this.#isUp = true
-        this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
-        return
-      }
-      this.#events.count(joined === null ? 'signaling:no-answer' : `signaling:${joined.refusal}`)
-      if (joined?.refusal === 'room-full') this.#events.full()
-      this.#socket.disconnect()
-      this.#reconnectLater()
+      if (this.#socket.id === id) this.#handleJoinAnswer(error === null ? readJoined(answer) : null)
     })
+  }
+
+  #handleJoinAnswer(joined: Answer<Joined> | null): void {
+    if (this.#isClosed || this.#isUp) return
+    if (joined?.ok === true) {
+      this.#failures = 0
+      this.#websocketTimeout = WEBSOCKET_TIMEOUT
+      this.#isUp = true
+      this.#isWeighted = joined.weighted === true
+      this.#events.up({ ...joined, ice: [...joined.ice, ...this.#ownStun(joined.stun)] })
+      return
+    }
+    this.#events.count(joined === null ? 'signaling:no-answer' : `signaling:${joined.refusal}`)
+    if (joined?.refusal === 'room-full') this.#events.full()
+    this.#socket.disconnect()
+    this.#reconnectLater()
   }
 
   /** The STUN server on the signaling server's host, under the name by which this page reaches it. */
@@ -193,6 +205,7 @@ class SignalingSession {
 
   #receive(event: unknown, argument: unknown): void {
     if (this.#isClosed) return
+    if (event === 'welcome') return this.#handleJoinAnswer(readJoined(argument))
     const tab = readTabEvent(argument)
     if (event === 'joined' && tab !== null) return this.#events.joined(tab)
     if (event === 'left' && tab !== null) return this.#events.left(tab)
@@ -202,10 +215,14 @@ class SignalingSession {
     if (event !== 'replaced') this.#events.count('refused:signaling')
   }
 
+  #costOf({ to, bytes }: SignalRequest): number {
+    return this.#isWeighted && (isKeeper(to) || isKeeper(this.#request.tab)) ? keeperSignalCost(bytes.byteLength) : 1
+  }
+
   #flush(): void {
     const now = this.#clock.now()
     while (this.#queue.length > 0) {
-      const bucket = take(this.#bucket, SIGNAL_RATE, now)
+      const bucket = take(this.#bucket, SIGNAL_RATE, now, this.#costOf(this.#queue[0]!))
       if (bucket === null) break
       this.#bucket = bucket
       this.#socket.emit('signal', this.#queue.shift()!, (answer: unknown) => {

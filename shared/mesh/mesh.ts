@@ -73,6 +73,7 @@ export class Mesh implements Transport {
       ...this.#owner,
       linked: () => this.#topology.linked(),
       link: (tab) => this.#peers.get(tab)?.direct ?? null,
+      isRateWeighted: () => this.joined.weighted === true,
       cipher: options.cipher,
       openLocalChannel: options.openLocalChannel,
       present: (tab) => this.#handleJoined(tab),

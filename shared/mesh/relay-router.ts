@@ -18,6 +18,8 @@ export interface RelayRouterOwner extends PeerRelayOwner {
   isSignalingUp(): boolean
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
+  /** See `Joined.weighted`. */
+  isRateWeighted(): boolean
   readonly topology: Topology
   readonly isInServer: boolean
   signal(to: TabId, bytes: Uint8Array): void

@@ -1,18 +1,22 @@
 /**
  * Relays frames as signals through the signaling server: the only path to a keeper, and the last resort for other tabs. Frames are batched
- * so that this tab sends at most ten signals and 64 KiB per second, however many tabs it reaches this way, or twenty signals per second to
- * a keeper. Format: the byte 3, then frames, each preceded by its length as a u16.
+ * so that this tab sends on average at most ten signals and 64 KiB per second, however many tabs it reaches this way. To a keeper it sends
+ * as much as the server accepts. Format: the byte 3, then frames, each preceded by its length as a u16.
  */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
+import { keeperSignalCost } from '../signaling.ts'
+import { ENCRYPTION_OVERHEAD } from './encryption.ts'
 
 const VERSION = 3
 const LENGTH_BYTES = 2
 /** Leaves space for the encryption overhead. */
 const SIGNAL_BYTES = LIMITS.signalBytes - 256
 const SIGNAL_EVERY: Millis = 100
-/** The fastest signal rate that the server accepts from a tab. */
+/** The time in which the server's rate limit refills one token. */
 const TO_KEEPER_EVERY: Millis = 1_000 / LIMITS.signalsPerSecond
+/** Up to this much unused time is credited to later signals, so that a short exchange is not paced. */
+const BURST: Millis = 500
 const BYTES_PER_SECOND = 64 * 1024
 /** The queue limit per tab. More data would be stale before it was sent. */
 const QUEUE_BYTES = 48 * 1024
@@ -22,6 +26,8 @@ interface ServerRelayOwner {
   signal(to: TabId, bytes: Uint8Array): void
   /** True if this tab or `tab` is a keeper (N13). */
   involvesKeeper(tab: TabId): boolean
+  /** See `Joined.weighted`. */
+  isRateWeighted(): boolean
   readonly isInServer: boolean
 }
 
@@ -35,21 +41,23 @@ export class ServerRelay {
   }
 
   get dueAt(): Millis {
-    return this.#queues.size === 0 ? Infinity : this.#nextAt
+    return this.#queues.size === 0 ? Infinity : Math.max(this.#nextAt, this.#owner.now())
   }
 
   /** Queues a frame. Returns false if the tab's queue is full. */
   send(to: TabId, frame: Uint8Array): boolean {
     const queue = this.#queues.get(to) ?? []
-    if (queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength) > QUEUE_BYTES) return false
+    const bytes = queue.reduce((sum, one) => sum + one.byteLength, frame.byteLength)
+    if (bytes > QUEUE_BYTES) return false
     this.#queues.set(to, [...queue, frame.slice()])
-    this.tick()
+    // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task share it.
+    if (bytes > SIGNAL_BYTES || this.#owner.involvesKeeper(to)) this.tick()
     return true
   }
 
-  /** Sends the next signal if one is due, serving the tabs round-robin. */
+  /** Sends the signals that are due, serving the tabs round-robin. */
   tick(): void {
-    if (this.#owner.now() >= this.#nextAt) this.#next()
+    while (this.#queues.size > 0 && this.#owner.now() >= this.#nextAt) this.#next()
   }
 
   /** Sends one last signal to each tab without waiting, because the page is closing. */
@@ -74,13 +82,14 @@ export class ServerRelay {
     this.#queues.delete(to)
     if (count < frames.length) this.#queues.set(to, frames.slice(count))
     const bytes = packFrames(frames.slice(0, count))
-    this.#nextAt = this.#owner.now() + this.#pauseAfter(to, bytes)
+    this.#nextAt = Math.max(this.#nextAt, this.#owner.now() - BURST) + this.#pauseAfter(to, bytes)
     this.#owner.signal(to, bytes)
   }
 
   #pauseAfter(to: TabId, { byteLength }: Uint8Array): Millis {
     if (this.#owner.isInServer) return 0
-    return this.#owner.involvesKeeper(to) ? TO_KEEPER_EVERY : Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
+    if (!this.#owner.involvesKeeper(to)) return Math.max(SIGNAL_EVERY, (byteLength / BYTES_PER_SECOND) * 1_000)
+    return TO_KEEPER_EVERY * (this.#owner.isRateWeighted() ? keeperSignalCost(byteLength + ENCRYPTION_OVERHEAD) : 1)
   }
 }
 

@@ -56,7 +56,7 @@ describe('N10: relaying through the signaling server', () => {
   })
 
   test.each([100, 15_000])(
-    'the server relay sends at most ten signals and 64 KiB per second, with frames of up to %i bytes',
+    'the server relay sends at most ten signals and 64 KiB per second after a burst of half a second, with frames of up to %i bytes',
     async (maxBytes) => {
       const clock = new MemoryClock()
       const sent: { readonly at: number; readonly bytes: number }[] = []
@@ -64,6 +64,7 @@ describe('N10: relaying through the signaling server', () => {
         now: () => clock.now(),
         signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
         involvesKeeper: () => false,
+isRateWeighted: () => true,
         isInServer: false,
       })
       for (let at = 0; at < 30_000; at += 10) {
@@ -72,7 +73,7 @@ describe('N10: relaying through the signaling server', () => {
         await clock.pass(10)
       }
       expect(sent.length).toBeGreaterThan(100)
-      expect(sent.length).toBeLessThanOrEqual(300)
+      expect(sent.length).toBeLessThanOrEqual(305)
       expect(sent.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(31 * 64 * 1024)
       expect(Math.max(...sent.map(({ bytes }) => bytes))).toBeLessThan(LIMITS.signalBytes)
     },
@@ -87,6 +88,7 @@ describe('N10: relaying through the signaling server', () => {
           now: () => now,
           signal: (_, bytes) => signals.push(bytes),
           involvesKeeper: () => false,
+isRateWeighted: () => true,
           isInServer: false,
         })
         for (const frame of frames) relay.send('b', frame)
@@ -97,4 +99,58 @@ describe('N10: relaying through the signaling server', () => {
     )
     fc.assert(fc.property(fc.uint8Array(), (bytes) => void framesIn(bytes)))
   })
+
+  test('the small frames of one task share a signal, and a reply soon after is not delayed', () => {
+    const { relay, signals, advance } = pacedRelay({ toKeeper: false, isWeighted: true })
+    for (const size of [1, 2, 3]) relay.send('b', new Uint8Array(size))
+    advance()
+    relay.send('b', new Uint8Array(4))
+    advance()
+    expect(signals.map((signal) => framesIn(signal)!.length)).toEqual([3, 1])
+  })
 })
+
+describe('N13: signals to a keeper', () => {
+  test('an edit leaves at once although the tab acknowledges twenty heartbeats a second', () => {
+    const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted: true })
+    for (let at = 0; at < 10_000; at += 1) {
+      const frames = Number(at % 50 === 0) + 2 * Number(at % 101 === 0)
+      const before = signals.length
+      for (let frame = 0; frame < frames; frame += 1) relay.send('keeper', new Uint8Array(200))
+      expect(signals.length - before).toBe(frames)
+      advance()
+    }
+  })
+
+  test.each([
+    { isWeighted: true, bytes: 100, perSecond: 200 },
+    { isWeighted: true, bytes: 15_000, perSecond: 22 },
+    { isWeighted: false, bytes: 100, perSecond: 20 },
+  ])('a flood of $bytes-byte frames is paced to $perSecond signals a second (weighted: $isWeighted)', ({ isWeighted, bytes, perSecond }) => {
+    const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted })
+    for (let at = 0; at < 9_500; at += 1) {
+      relay.send('keeper', new Uint8Array(bytes))
+      advance()
+    }
+    // The burst adds half a second.
+    expect(Math.round(signals.length / 10)).toBe(perSecond)
+  })
+})
+
+/** `advance` lets a millisecond pass. */
+function pacedRelay({ toKeeper, isWeighted }: { readonly toKeeper: boolean; readonly isWeighted: boolean }) {
+  const signals: Uint8Array[] = []
+  let now = 0
+  const relay = new ServerRelay({
+    now: () => now,
+    signal: (_, bytes) => signals.push(bytes),
+    involvesKeeper: () => toKeeper,
+    isRateWeighted: () => isWeighted,
+    isInServer: false,
+  })
+  const advance = (): void => {
+    now += 1
+    relay.tick()
+  }
+  return { relay, signals, advance }
+}

@@ -23,8 +23,9 @@ export async function connect(
   port: number,
   transports: readonly string[] = ['websocket'],
   extraHeaders: { readonly [name: string]: string } = {},
+  auth: object = {},
 ): Promise<TestSocket> {
-  const socket = io(`http://localhost:${port}`, { transports: [...transports], extraHeaders, forceNew: true, reconnection: false })
+  const socket = io(`http://localhost:${port}`, { transports: [...transports], extraHeaders, auth, forceNew: true, reconnection: false })
   const heard: (readonly unknown[])[] = []
   let waiting: (() => void)[] = []
   const record = (...said: readonly unknown[]) => {

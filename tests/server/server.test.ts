@@ -17,8 +17,8 @@ describe('Signaling server', () => {
     const { port } = await start({}, { ice })
     const a = using(await joined(port, 'a'))
     const b = using(await joined(port, 'b'))
-    expect(a.answer).toEqual({ ok: true, tabs: [], ice })
-    expect(b.answer).toEqual({ ok: true, tabs: ['a'], ice })
+    expect(a.answer).toEqual({ ok: true, tabs: [], ice, weighted: true })
+    expect(b.answer).toEqual({ ok: true, tabs: ['a'], ice, weighted: true })
     expect(await a.until(said('joined'))).toEqual(['joined', { tab: 'b' }])
 
     expect(await b.ask('signal', { to: 'a', bytes: new Uint8Array([1, 2, 255]) })).toEqual({ ok: true })
@@ -30,7 +30,7 @@ describe('Signaling server', () => {
 
   test('the join reply lists no ICE servers unless some are configured', async () => {
     const { port } = await start()
-    expect(using(await joined(port, 'a')).answer).toEqual({ ok: true, tabs: [], ice: [] })
+    expect(using(await joined(port, 'a')).answer).toEqual({ ok: true, tabs: [], ice: [], weighted: true })
   })
 
   test('a client can join over HTTP polling where WebSockets are blocked', async () => {
@@ -59,6 +59,52 @@ describe('Signaling server', () => {
     const { port } = await start()
     using(await joined(port, 'a'))
     expect(using(await joined(port, 'a')).answer).toEqual({ ok: false, refusal: 'tab-taken' })
+  })
+})
+
+describe('Joining in the handshake', () => {
+  const requestOf = (tab: string) => ({ room: ROOM, tab, token: randomToken() })
+  const connectWith = async (port: number, request: unknown, transport = 'websocket') =>
+    using(await connect(port, [transport], {}, { join: request }))
+
+  test.each(['websocket', 'polling'])('N17: a join in the handshake over %s is answered unasked, and counted once', async (transport) => {
+    const { port, counts } = await start()
+    const other = using(await joined(port, 'other'))
+    const request = requestOf('a')
+    const a = await connectWith(port, request, transport)
+    const answer = { ok: true, tabs: ['other'], ice: [], weighted: true }
+    expect(await a.until(said('welcome'))).toEqual(['welcome', answer])
+    expect(await a.ask('join', request)).toEqual(answer)
+    expect(counts()).toEqual({ connected: 2, joined: 2 })
+    expect(await a.ask('join', request)).toEqual({ ok: false, refusal: 'already-joined' })
+    a.socket.disconnect()
+    await other.until(said('left'))
+    expect(other.received).toEqual([
+      ['joined', { tab: 'a' }],
+      ['left', { tab: 'a' }],
+    ])
+  })
+
+  test.each([
+    ['malformed', null],
+    ['malformed', { ...requestOf('b'), room: 'short' }],
+    ['tab-taken', requestOf('a')],
+    ['room-full', requestOf('b')],
+    ['too-many-rooms', { ...requestOf('b'), room: 's'.repeat(22) }],
+  ])('N17: a join in the handshake is refused as `%s` like any other join', async (refusal, request) => {
+    const { port, counts } = await start({ roomTabs: 1, rooms: 1 })
+    using(await joined(port, 'a'))
+    const refused = await connectWith(port, request)
+    expect(await refused.until(said('welcome'))).toEqual(['welcome', { ok: false, refusal }])
+    expect(await refused.ask('join', request)).toEqual({ ok: false, refusal })
+    expect(counts()).toEqual({ connected: 2, joined: 1, [`refused:${refusal}`]: 1 })
+  })
+
+  test('N17: a connection over the limit of its address does not join by its handshake', async () => {
+    const { port, counts } = await start({ addressTabs: 1 })
+    using(await joined(port, 'a'))
+    await expect(connectWith(port, requestOf('b'))).rejects.toThrow('too-many-tabs')
+    expect(counts()['joined']).toBe(1)
   })
 })
 
@@ -92,6 +138,18 @@ describe('Refusals', () => {
     expect(answers.at(-1)).toEqual({ ok: false, refusal: 'too-fast' })
     expect(counts()['refused:too-fast']).toBe(2)
     expect(a.socket.connected).toBe(true)
+  })
+
+  test.each([
+    { from: 'a', to: '00000000a', bytes: 200, accepted: 25 },
+    { from: '00000000a', to: 'a', bytes: 200, accepted: 25 },
+    { from: 'a', to: '00000000a', bytes: LIMITS.signalBytes, accepted: 2 },
+  ])('N13: two and a half tokens allow $accepted signals of $bytes bytes from $from to $to', async ({ from, to, bytes, accepted }) => {
+    const { port } = await start({ signals: { perSecond: 0, burst: 2.55 } })
+    const sender = using(await joined(port, from))
+    using(await joined(port, to))
+    const answers = await Promise.all(Array.from({ length: 30 }, () => sender.ask('signal', { to, bytes: new Uint8Array(bytes) })))
+    expect(answers.filter((answer) => (answer as { readonly ok: boolean }).ok)).toHaveLength(accepted)
   })
 
   test('connections are refused when an address exceeds its socket limit or its connection rate', async () => {
