@@ -7,6 +7,7 @@ import type { Costs, CountedTab } from './counted-tabs.ts'
 
 const ITEMS = 100
 const MANY = 100
+const ROUND_TRIP = 100
 const SECOND = 1_000
 const MINUTE = 60 * SECOND
 /** Longer than the time after which a cluster goes idle. */
@@ -31,6 +32,12 @@ each and drawing takes none. The numbers are exact, so a test compares them (\`t
 An edit costs what a second with it has more than a second without.
 `
 
+const ROUND_TRIPS_HEAD = `## Round trips in sequence
+
+The same tabs, each ${ROUND_TRIP} ms of round trip from the server and from the others. The figures are virtual time in round trips, so they
+include timers. A newcomer's count begins when it sends \`join\`. A signal takes one round trip, and ICE, DTLS and SCTP take four.
+`
+
 /** One measured scenario, with a row for each tab. */
 interface CostRow {
   readonly title: string
@@ -40,7 +47,7 @@ interface CostRow {
 
 test('an edit, a newcomer and an idle minute cost exactly what costs.md records', async () => {
   const scenarios = [...(await scenariosOfThree()), await newcomer()]
-  await expect(pageOf(scenarios), CHANGED).toMatchFileSnapshot('./costs.md')
+  await expect([pageOf(scenarios), await roundTrips()].join('\n'), CHANGED).toMatchFileSnapshot('./costs.md')
 })
 
 async function scenariosOfThree(): Promise<readonly CostRow[]> {
@@ -79,9 +86,41 @@ async function newcomer(): Promise<CostRow> {
   return { title: `a newcomer to ${ITEMS} items, until it votes`, costs, ms: [...tabs.map(() => NaN), simulation.clock.now() - startedAt] }
 }
 
+async function roundTrips(): Promise<string> {
+  const { simulation, tabs } = await settled(ROUND_TRIP)
+  const { clock } = simulation
+  const [leader, second, third] = tabs as [CountedTab, CountedTab, CountedTab]
+  const rows: string[] = []
+  const record = async (title: string, startedAt: number, isDone: () => boolean): Promise<void> => {
+    await simulation.until(isDone)
+    rows.push(row([title, ((clock.now() - startedAt) / ROUND_TRIP).toFixed(1)]))
+  }
+  const edit = (title: string, from: CountedTab, to: CountedTab): Promise<void> => {
+    const before = leader.applied
+    from.page!.action({ do: 'add', after: null, items: [{ text: 'Map', done: false }] })
+    return record(title, clock.now(), () => to.applied > before)
+  }
+  for (const [title, from, to] of [
+    ["the leader's edit, until it is agreed in its own tab", leader, leader],
+    ["the leader's edit, until it is agreed in another tab", leader, third],
+    ["a follower's edit, until it is agreed in its own tab", second, second],
+    ["a follower's edit, until it is agreed in the other follower's tab", second, third],
+  ] as const) {
+    await edit(title, from, to)
+    await clock.pass(SECOND)
+  }
+  const openedAt = clock.now()
+  const joining = await simulation.open()
+  await record(`a newcomer to ${ITEMS} items, until it can edit`, openedAt, () => joining.isEditable)
+  joining.page!.action({ do: 'add', after: null, items: [{ text: 'Tent', done: false }] })
+  await record('the same, until its first edit is agreed', openedAt, () => joining.page!.open!.client.proposals.pending().length === 0)
+  await record('the same, until it votes', openedAt, () => joining.voters > tabs.length)
+  return [ROUND_TRIPS_HEAD, row(['', 'round trips']), row(['---', '--:']), ...rows, ''].join('\n')
+}
+
 /** Returns three voting tabs, the leader first. */
-async function settled(): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
-  const simulation = new CountedSimulation()
+async function settled(roundTrip?: number): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {
+  const simulation = new CountedSimulation(roundTrip)
   const tabs = [await simulation.createList(Array.from({ length: ITEMS }, (_, k) => `Item ${k}`))]
   for (const count of [2, 3]) {
     tabs.push(await simulation.open())
@@ -101,8 +140,9 @@ function subtract(costs: Costs, other: Costs): Costs {
   return Object.fromEntries(Object.entries(costs).map(([name, count]) => [name, count - other[name as keyof Costs]])) as unknown as Costs
 }
 
+const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`
+
 function pageOf(scenarios: readonly CostRow[]): string {
-  const row = (cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`
   const names = Object.keys(scenarios[0]!.costs[0]!)
   const rows = scenarios.flatMap(({ title, costs, ms }) =>
     costs.map((of, k) => row([k === 0 ? title : '', TABS[k]!, ...Object.values(of), Number.isFinite(ms[k]) ? ms[k]! : ''])),

@@ -53,7 +53,9 @@ export class CountedSimulation {
   readonly clock = new MemoryClock()
   readonly #air = new FakeNetwork(this.clock)
 
-  constructor() {
+  /** `roundTrip`: see `FakeNetwork.roundTrip`. */
+  constructor(roundTrip: number | null = null) {
+    this.#air.roundTrip = roundTrip
     // A constant, so that one more random draw in the code changes no other count.
     this.clock.random = () => 0.5
     this.#air.topologyRules = { ...this.#air.topologyRules, supportsSparse: () => true }
@@ -107,6 +109,8 @@ export class CountedTab {
   readonly browser: Browser
   readonly air: FakeNetworkTab
   page: Page | null = null
+  /** Whether the page has drawn the list and accepts edits. */
+  isEditable = false
   readonly #own = { saves: 0, saved: 0, notes: 0, turns: 0, views: 0, rows: 0 }
   #drawn: ReadonlySet<Item> = new Set()
 
@@ -153,6 +157,7 @@ export class CountedTab {
       state.view = () => {
         const view = build()
         const items = 'items' in view.list ? view.list.items : []
+        this.isEditable = view.list.at === 'here'
         this.#own.views++
         this.#own.rows += items.filter((item) => !this.#drawn.has(item)).length
         this.#drawn = new Set(items)

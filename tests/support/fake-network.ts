@@ -22,6 +22,9 @@ import { fakeSdp, endpointOf } from './fake-sdp.ts'
 import type { MemoryBrowser } from './memory-local-channel.ts'
 import { Recorder } from './recorder.ts'
 
+/** A signal goes to the server and on to its receiver. `connect` is ICE, DTLS and SCTP. */
+const ROUND_TRIPS = { none: 0, frame: 0.5, join: 1, signal: 1, connect: 4 } as const
+
 export class FakeNetwork {
   readonly ends: MemoryEnd[] = []
   readonly tabs = new Map<string, FakeNetworkTab>()
@@ -30,6 +33,11 @@ export class FakeNetwork {
   isBlocked = false
   hasSignaling = true
   arrivesAfter: Millis = 1
+  /**
+   * If set, it replaces `arrivesAfter`, and each step takes as many round trips as on a real network where every tab is this far from the
+   * server and from the other tabs.
+   */
+  roundTrip: Millis | null = null
   /** Set if all tabs are in the same browser. */
   browser: MemoryBrowser | null = null
   topologyRules = TOPOLOGY_RULES
@@ -83,11 +91,11 @@ export class FakeNetwork {
 
   deliver(from: string, to: string, bytes: Uint8Array): void {
     const other = this.tabs.get(to)
-    if (other !== undefined) this.later(() => other.isInRoom && other.receive(from, bytes))
+    if (other !== undefined) this.later(() => other.isInRoom && other.receive(from, bytes), ROUND_TRIPS.signal)
   }
 
-  later(action: () => void): void {
-    this.#clock.wake(this.#clock.now() + this.arrivesAfter, action)
+  later(action: () => void, roundTrips: number = ROUND_TRIPS.frame): void {
+    this.#clock.wake(this.#clock.now() + (this.roundTrip === null ? this.arrivesAfter : roundTrips * this.roundTrip), action)
   }
 }
 
@@ -117,7 +125,7 @@ export class FakeNetworkTab {
     this.#clock = clock
     const introduce: OpenSignaling = (events) => {
       this.#events = events
-      network.later(() => network.hasSignaling && this.arrive())
+      network.later(() => network.hasSignaling && this.arrive(), ROUND_TRIPS.join)
       return { signal: (to, bytes) => this.#signal(to, bytes), retryNow: () => {}, close: () => this.leave() }
     }
     const knows = (other: string): boolean => secrecy === undefined || isProven(secrecy.signalKey, other)
@@ -181,7 +189,7 @@ export class FakeNetworkTab {
     const others = [...this.#network.tabs.values()].filter((other) => other !== this && other.isInRoom)
     this.isInRoom = true
     this.#events!.up({ tabs: others.map(({ tab }) => tab), ice: [] } satisfies Joined)
-    for (const other of others) this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab))
+    for (const other of others) this.#network.later(() => other.isInRoom && other.#events!.joined(this.tab), ROUND_TRIPS.none)
   }
 
   leave(): void {
@@ -226,7 +234,7 @@ export class MemoryEnd implements Channel {
     this.#network = network
     this.#events = events
     this.#number = network.ends.length
-    if (initiator) network.later(() => !this.isClosed && events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }))
+    if (initiator) network.later(() => !this.isClosed && events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }), ROUND_TRIPS.none)
   }
 
   send(frame: Uint8Array): boolean {
@@ -264,7 +272,7 @@ export class MemoryEnd implements Channel {
     const other = this.#network.ends[endpointOf(signal.sdp)]
     if (other === undefined) return
     if (signal.type === 'offer')
-      this.#network.later(() => !this.isClosed && this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }))
+      this.#network.later(() => !this.isClosed && this.#events.signal({ type: 'answer', sdp: fakeSdp(this.#number) }), ROUND_TRIPS.none)
     else if (this.#canConnect(other)) this.#join(other)
   }
 
@@ -296,6 +304,6 @@ export class MemoryEnd implements Channel {
   #join(other: MemoryEnd): void {
     this.#other = other
     other.#other = this
-    for (const end of [this, other]) this.#network.later(() => !end.isClosed && end.#events.opened())
+    for (const end of [this, other]) this.#network.later(() => !end.isClosed && end.#events.opened(), ROUND_TRIPS.connect)
   }
 }
