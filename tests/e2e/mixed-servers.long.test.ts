@@ -10,7 +10,7 @@ import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { RoomEnvironment, SEATS, until } from '../support/room-tab.ts'
+import { RoomEnvironment, SEATS, until, type RoomTab } from '../support/room-tab.ts'
 import { builtPage, spawnServer } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
@@ -76,7 +76,7 @@ test.each([
 ] as const)('N12: released and current room libraries share a room on a %s server, also after its creator leaves', async (build, ages) => {
   await environment.site()
   const options = SEATS.replace('start:', `server: '${await runServer(build)}flotilla', start:`)
-  const tabs = []
+  const tabs: RoomTab[] = []
   for (const [k, age] of ages.entries()) {
     const { context } = await rooms.machine(`${age}${k}`)
     if (age === 'old') await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))

@@ -99,7 +99,7 @@ export async function spawnServer(
   serverArgs: readonly string[] = PACKED === '' ? ['--import', 'tsx', 'server/main.ts'] : [PACKED],
 ): Promise<{ readonly child: ChildProcess; readonly port: number }> {
   const [program, ...rest] = [...within, process.execPath, ...serverArgs]
-  const child = spawn(program, rest, {
+  const child = spawn(program!, rest, {
     cwd: ROOT,
     env: { ...process.env, PORT: String(port), HOST: host, HTTPS_PORT: 'off', KEEP: 'off', DIST: PACKED === '' ? dist : '', ...settings },
     stdio: ['ignore', 'pipe', 'inherit'],
