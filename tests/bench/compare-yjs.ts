@@ -1,8 +1,10 @@
 /** Compares Flotilla with Yjs: in the same browsers, in turns, each on an empty list. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { burst } from './edits.ts'
+import type { Machine } from '../support/browser.ts'
+import { BURST, burst } from './edits.ts'
 import { p50, p99, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
+import { processorOnceQuiet } from './machine-cost.ts'
 import { closeTabs, leaderFirst, openCluster } from './tabs.ts'
 import { startYSite } from './y-site.ts'
 
@@ -10,7 +12,7 @@ const ROUNDS = 2
 /** The edits of one round, and the pause between them. */
 const EDITS = 100
 const GAP_MS = 40
-const BURST = 2_000
+const BURST_ROUNDS = 3
 
 /** Latencies in ms, from an edit in one tab until another tab has it. */
 interface Times {
@@ -24,16 +26,14 @@ interface Times {
 export async function compareWithYjs(contexts: readonly BrowserContext[], base: string): Promise<Figures> {
   const site = await startYSite()
   const times: Times = { pending: [], agreed: [], followerPending: [], followerAgreed: [], theirs: [] }
-  const speeds: { readonly ours: number; readonly theirs: number }[] = []
   try {
     for (let round = 0; round < ROUNDS; round++) {
-      const theirs = await measureTheirs(contexts, site.fresh(), times)
-      speeds.push({ theirs, ours: await measureOurs(contexts, base, times) })
+      await measureTheirs(contexts, site.fresh(), times)
+      await measureOurs(contexts, base, times)
     }
   } finally {
     await site.close()
   }
-  const [ours, theirs] = [p50(speeds.map((speed) => speed.ours)), p50(speeds.map((speed) => speed.theirs))]
   return {
     ...spread('seen_y_ms', times.theirs),
     ...spread('seen_pending_ms', times.pending),
@@ -42,8 +42,43 @@ export async function compareWithYjs(contexts: readonly BrowserContext[], base: 
     ...over('seen_agreed_over_y', times.agreed, times.theirs),
     ...over('seen_pending_follower_over_y', times.followerPending, times.theirs),
     ...over('seen_agreed_follower_over_y', times.followerAgreed, times.theirs),
-    y_edits_per_s: Math.round(theirs),
-    edits_over_y: round(ours / theirs, 4),
+  }
+}
+
+interface Burst {
+  readonly perSecond: number
+  /** The processor time of all browsers for one edit, including the rendering and saving that follow the burst. */
+  readonly cpuMs: number
+}
+
+/** Bursts of edits in three tabs, one in each of `machines`, which may be the same. */
+export async function compareThroughput(machines: readonly Machine[], base: string): Promise<Figures> {
+  const [contexts, profiles] = [machines.map(({ context }) => context), machines.map(({ profile }) => profile)]
+  const measure = async (pages: readonly Page[], run: typeof burst): Promise<Burst> => {
+    const before = await processorOnceQuiet(profiles)
+    const perSecond = await run(pages[1]!, pages)
+    const seconds = (await processorOnceQuiet(profiles)) - before
+    await closeTabs(pages)
+    return { perSecond, cpuMs: (seconds * 1_000) / BURST }
+  }
+  const site = await startYSite()
+  const [ours, theirs]: [Burst[], Burst[]] = [[], []]
+  try {
+    for (let round = 0; round < BURST_ROUNDS; round++) {
+      theirs.push(await measure(await openYTabs(contexts, site.fresh()), burstOfY))
+      ours.push(await measure(await leaderFirst(await openCluster(contexts, base)), burst))
+    }
+  } finally {
+    await site.close()
+  }
+  const median = (bursts: readonly Burst[], key: keyof Burst): number => p50(bursts.map((one) => one[key]))
+  return {
+    burst_edits_per_s: Math.round(median(ours, 'perSecond')),
+    y_edits_per_s: Math.round(median(theirs, 'perSecond')),
+    edits_over_y: round(median(ours, 'perSecond') / median(theirs, 'perSecond')),
+    edit_cpu_ms: round(median(ours, 'cpuMs')),
+    y_edit_cpu_ms: round(median(theirs, 'cpuMs')),
+    edit_cpu_over_y: round(median(ours, 'cpuMs') / median(theirs, 'cpuMs')),
   }
 }
 
@@ -51,8 +86,8 @@ function over(name: string, ours: readonly number[], theirs: readonly number[]):
   return { [`${name}_p50`]: round(p50(ours) / p50(theirs)), [`${name}_p99`]: round(p99(ours) / p99(theirs)) }
 }
 
-/** Adds the times of one round. Returns how many edits a second there were. */
-async function measureOurs(contexts: readonly BrowserContext[], base: string, times: Times): Promise<number> {
+/** Adds the times of one round. */
+async function measureOurs(contexts: readonly BrowserContext[], base: string, times: Times): Promise<void> {
   const pages = await leaderFirst(await openCluster(contexts, base))
   const [leader, follower, third] = pages as [Page, Page, Page]
   for (const [from, pending, agreed] of [
@@ -79,15 +114,12 @@ async function measureOurs(contexts: readonly BrowserContext[], base: string, ti
       pending.push(seen.received - at)
     }
   }
-  const speed = await burst(follower, pages)
   await closeTabs(pages)
-  return speed
 }
 
-async function measureTheirs(contexts: readonly BrowserContext[], url: string, times: Times): Promise<number> {
-  const pages = await Promise.all(contexts.map((context) => openY(context, url)))
+async function measureTheirs(contexts: readonly BrowserContext[], url: string, times: Times): Promise<void> {
+  const pages = await openYTabs(contexts, url)
   const [from, to] = pages as [Page, Page]
-  await untilConnected(pages)
   const starts = await from.evaluate(
     async ({ count, gap }) => {
       const all: { id: string; at: number }[] = []
@@ -105,13 +137,23 @@ async function measureTheirs(contexts: readonly BrowserContext[], url: string, t
     starts.map(({ id }) => id),
   )
   times.theirs.push(...starts.map(({ at }, k) => seen[k]! - at))
+  await closeTabs(pages)
+}
+
+/** Edits a second, each a transaction of its own, until every tab has seen them all. */
+async function burstOfY(from: Page, pages: readonly Page[]): Promise<number> {
   const { start, ids } = await from.evaluate((count) => {
     const start = performance.timeOrigin + performance.now()
     return { start, ids: Array.from({ length: count }, (_, k) => window.y.add(`burst ${k}`)) }
   }, BURST)
   const ends = (await Promise.all(pages.map((page) => seenAt(page, ids)))).flat()
-  await closeTabs(pages)
   return BURST / ((Math.max(...ends) - start) / 1_000)
+}
+
+async function openYTabs(contexts: readonly BrowserContext[], url: string): Promise<readonly Page[]> {
+  const pages = await Promise.all(contexts.map((context) => openY(context, url)))
+  await untilConnected(pages)
+  return pages
 }
 
 async function openY(context: BrowserContext, url: string): Promise<Page> {

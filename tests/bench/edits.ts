@@ -9,7 +9,7 @@ import { leaderFirst } from './tabs.ts'
 const ROUNDS = 10
 const EDITS = 300
 const TRIPS = 500
-const BURST = 2_000
+export const BURST = 2_000
 
 export async function editFigures(pages: readonly Page[]): Promise<Figures> {
   const three = (await leaderFirst(pages)) as [Page, Page, Page]
@@ -17,15 +17,15 @@ export async function editFigures(pages: readonly Page[]): Promise<Figures> {
   const rtt: number[] = []
   const write: number[] = []
   const bare: number[] = []
-  const fromLeader: Edits = { agreed: [], seen: [] }
-  const fromFollower: Edits = { agreed: [], seen: [] }
+  const fromLeader: EditTimes = { agreed: [], seen: [] }
+  const fromFollower: EditTimes = { agreed: [], seen: [] }
   await openLimits(three)
   for (let k = 0; k < ROUNDS; k++) {
     rtt.push(...(await roundTrips(three, TRIPS / ROUNDS)))
     write.push(...(await strictWrites(three, EDITS / ROUNDS)))
     bare.push(...(await bareMajority(three, EDITS / ROUNDS)))
-    await oneByOne(leader, third, EDITS / ROUNDS, fromLeader)
-    await oneByOne(follower, third, EDITS / ROUNDS, fromFollower)
+    await oneByOne(leader, third, { count: EDITS / ROUNDS, gap: 0 }, fromLeader)
+    await oneByOne(follower, third, { count: EDITS / ROUNDS, gap: 0 }, fromFollower)
   }
   await closeLimits(three)
   const perSecond = await burst(follower, pages)
@@ -50,23 +50,29 @@ export async function editFigures(pages: readonly Page[]): Promise<Figures> {
 }
 
 /** In milliseconds: until agreed in the tab that made the edit, and until another tab has applied it. */
-interface Edits {
+export interface EditTimes {
   readonly agreed: number[]
   readonly seen: number[]
 }
 
-/** Edits from one tab, one after the other. */
-async function oneByOne(from: Page, to: Page, count: number, edits: Edits): Promise<void> {
-  const mine = await from.evaluate(async (count) => {
+/** Edits from one tab, one after the other, with a pause of `gap` ms before each. */
+export async function oneByOne(
+  from: Page,
+  to: Page,
+  pace: { readonly count: number; readonly gap: number },
+  edits: EditTimes,
+): Promise<void> {
+  const mine = await from.evaluate(async ({ count, gap }) => {
     const all: { id: string; start: number; took: number }[] = []
     for (let k = 0; k < count; k++) {
+      if (gap > 0) await new Promise((resolve) => setTimeout(resolve, gap))
       const before = performance.now()
       const result = await window.flotilla.add(`edit ${k}`)
       if (!result.ok) throw new Error(result.reason)
       all.push({ id: result.id!, start: performance.timeOrigin + before, took: performance.now() - before })
     }
     return all
-  }, count)
+  }, pace)
   await to.waitForFunction((id) => window.bench.agreed.has(id), mine.at(-1)!.id)
   const seen = await to.evaluate(
     (ids) => ids.map((id) => window.bench.agreed.get(id)!),

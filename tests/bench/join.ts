@@ -3,9 +3,9 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { LIMITS } from '../../shared/limits.ts'
 import { p50, p99, round, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'
-import { untilShown, untilWhole } from './reopen.ts'
+import { untilShown, untilRowsSettled } from './reopen.ts'
 import { withRoomFor } from './large-list-build.ts'
-import { LATEST_MS, closeTabs, createList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
+import { LATEST_MS, addItems, closeTabs, createList, inOneBrowser, leaderFirst, openTab, pause, untilVoters } from './tabs.ts'
 
 /** The time between two edits while the new tab joins. */
 const EDIT_EVERY_MS = 100
@@ -57,7 +57,7 @@ export async function joinAndReopen(
     const alone = await first.newPage()
     await alone.goto(url, { waitUntil: 'commit' })
     reopened.push(await untilShown(alone, lastIndex))
-    whole.push(await untilWhole(alone))
+    whole.push(await untilRowsSettled(alone))
     await alone.close()
   }
   const { seconds, elections, slowest } = joined
@@ -73,13 +73,12 @@ export async function joinAndReopen(
 
 /** Adds the items, then edits the first one until the log has the given length. */
 async function fillList(page: Page, size: Size): Promise<void> {
-  await page.evaluate(async ({ items, entries }) => {
-    const all = (count: number, edit: (k: number) => Promise<{ ok: boolean }>): Promise<{ ok: boolean }[]> =>
-      Promise.all(Array.from({ length: count }, (_, k) => edit(k)))
-    for (let done = 0; done < items; done += 1_000) await all(1_000, (k) => window.flotilla.add(`item ${done + k}`))
+  await addItems(page, size.items)
+  await page.evaluate(async (entries) => {
     const { id } = window.flotilla.items()[0]!
-    while (window.flotilla.status()!.lastApplied < entries) await all(1_000, (k) => window.flotilla.edit(id, `text ${k}`))
-  }, size)
+    while (window.flotilla.status()!.lastApplied < entries)
+      await Promise.all(Array.from({ length: 1_000 }, (_, k) => window.flotilla.edit(id, `text ${k}`)))
+  }, size.entries)
 }
 
 interface Joined {

@@ -2,7 +2,6 @@
  * A server that keeps lists: the cost of closed lists, and the latency of opening and editing one, compared with y-websocket's server on
  * LevelDB. No browser takes part.
  */
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -21,7 +20,7 @@ import { emptyPage, spawnServer } from '../support/site.ts'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { memoryOf, processorOf } from './server-cost.ts'
-import { freePort } from '../support/free-port.ts'
+import { startYWebsocket } from './y-site.ts'
 
 const LISTS = [0, 1_000, 10_000]
 const ITEMS = 50
@@ -143,16 +142,11 @@ async function exchange(one: NodeTab, other: NodeTab): Promise<number[]> {
 }
 
 async function compareWithYWebsocket(folder: string, ours: Figures): Promise<Figures> {
-  const port = await freePort()
-  const child = spawn(process.execPath, ['node_modules/y-websocket/bin/server.cjs'], {
-    env: { ...process.env, PORT: String(port), YPERSISTENCE: folder },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  await once(child.stdout, 'data')
+  const server = await startYWebsocket(folder)
   const open = (name: string) => {
     const doc = new Y.Doc()
     // Otherwise clients in one process would sync over BroadcastChannel and bypass the server.
-    const provider = new WebsocketProvider(`ws://localhost:${port}`, name, doc, {
+    const provider = new WebsocketProvider(server.url, name, doc, {
       WebSocketPolyfill: WebSocket as unknown as typeof globalThis.WebSocket,
       disableBc: true,
     })
@@ -191,7 +185,7 @@ async function compareWithYWebsocket(folder: string, ours: Figures): Promise<Fig
     edits.push(performance.now() - startedAt)
   }
   for (const { provider } of [one, other]) provider.destroy()
-  child.kill()
+  await server.close()
   return {
     ...spread('y_server_open_ms', openings),
     ...spread('y_server_edit_ms', edits),

@@ -5,7 +5,7 @@
 import { compare } from './compare-commits.ts'
 import type { Figures } from './figures.ts'
 import { ROOT, measure } from './measure.ts'
-import { readOptions } from './options.ts'
+import { isStored, readOptions } from './options.ts'
 import type { Options } from './options.ts'
 import { keep } from './results.ts'
 
@@ -23,7 +23,7 @@ async function measureAll(options: Options): Promise<Figures> {
     }
     for (const [name, value] of Object.entries(outcome.figures)) console.log(`${name.padEnd(44)} ${value}`)
     console.log(`${part} took ${seconds} s`)
-    keep(part, outcome.figures, seconds)
+    if (isStored(part, options)) keep(part, outcome.figures, seconds)
     all = { ...all, ...outcome.figures }
   }
   return all

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { Figures } from './figures.ts'
+import { argsFor } from './options.ts'
 import type { Options, Part } from './options.ts'
 
 export type Outcome = { readonly figures: Figures } | { readonly failed: string }
@@ -14,9 +15,9 @@ const LIMIT_MS = 20 * 60_000
 const LIMIT_MS_PER_CLOSING = 60_000
 
 /** `root`: the folder of the commit that is measured. It has this commit's benchmarks, and its page is built. */
-export async function measure(root: string, part: Part, { closings, entries }: Options): Promise<Outcome> {
-  const args = ['--only', part, '--closings', String(closings), '--entries', String(entries)]
-  const timeout = LIMIT_MS + closings * LIMIT_MS_PER_CLOSING
+export async function measure(root: string, part: Part, options: Options): Promise<Outcome> {
+  const args = argsFor(part, options)
+  const timeout = LIMIT_MS + options.closings * LIMIT_MS_PER_CLOSING
   try {
     const { stdout } = await promisify(execFile)(process.execPath, [TSX, 'tests/bench/part.ts', ...args], { cwd: root, timeout })
     return JSON.parse(stdout.trimEnd().split('\n').at(-1)!) as Outcome

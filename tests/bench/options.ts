@@ -1,9 +1,29 @@
-/** `npm run bench -- [--json] [--closings 30] [--entries 100000] [--only core,tabs] [--beside COMMIT [--rounds 3]]`. */
+/** The options of `npm run bench`, which docs/benchmarks.md describes. */
 import { parseArgs } from 'node:util'
 
 /** In this order, so that parts without a browser run first. */
-const PARTS = ['sim', 'core', 'tabs', 'y', 'room', 'crashes', 'join', 'machines', 'class', 'rest', 'wake', 'keeper', 'signaling'] as const
+const PARTS = [
+  'sim',
+  'core',
+  'latency',
+  'long-list',
+  'tabs',
+  'y',
+  'throughput',
+  'room',
+  'crashes',
+  'join',
+  'machines',
+  'class',
+  'rest',
+  'wake',
+  'keeper',
+  'signaling',
+] as const
 export type Part = (typeof PARTS)[number]
+
+const LATENCY_CASES = ['room', 'link', 'long-link', 'keeper-link', 'reopen', 'edit', 'keeper-edit'] as const
+export type LatencyCase = (typeof LATENCY_CASES)[number]
 
 export interface Options {
   /** Print one JSON object on the last line. */
@@ -13,6 +33,13 @@ export interface Options {
   /** How long the log of a long list is. */
   readonly entries: number
   readonly parts: readonly Part[]
+  /** The round-trip time of `latency`, in ms. */
+  readonly roundTrip: number
+  readonly cases: readonly LatencyCase[]
+  /** How often `latency` measures each opening. */
+  readonly samples: number
+  /** `latency` also reports the steps of each opening. */
+  readonly timeline: boolean
   /** The commit with which this one is compared. */
   readonly beside: string | null
   /** How often `--beside` measures each of the two commits. */
@@ -28,30 +55,52 @@ export function readOptions(args: readonly string[]): Options {
       closings: { type: 'string', default: '30' },
       entries: { type: 'string', default: '100000' },
       only: { type: 'string' },
+      'round-trip': { type: 'string', default: '100' },
+      case: { type: 'string' },
+      samples: { type: 'string', default: '3' },
+      timeline: { type: 'boolean', default: false },
       beside: { type: 'string' },
       rounds: { type: 'string', default: '3' },
     },
   })
-  const { json, closings, entries, only, beside, rounds } = values
-  const wanted = only?.split(',').map(partOf)
+  const { json, closings, entries, only, samples, timeline, beside, rounds } = values
   return {
     json,
     closings: countOf('--closings', closings),
     entries: countOf('--entries', entries),
-    parts: PARTS.filter((part) => wanted?.includes(part) ?? true),
+    parts: selected('--only', only, PARTS),
+    roundTrip: countOf('--round-trip', values['round-trip'], 0),
+    cases: selected('--case', values.case, LATENCY_CASES),
+    samples: countOf('--samples', samples),
+    timeline,
     beside: beside ?? null,
     rounds: countOf('--rounds', rounds),
   }
 }
 
-function countOf(option: string, value: string): number {
+/** The arguments with which another process measures `part` with the same options. */
+export function argsFor(part: Part, { closings, entries, roundTrip, cases, samples, timeline }: Options): readonly string[] {
+  const values = { only: part, closings, entries, 'round-trip': roundTrip, case: cases.join(','), samples }
+  return [...Object.entries(values).map(([name, value]) => `--${name}=${value}`), ...(timeline ? ['--timeline'] : [])]
+}
+
+/** The tables need all of `latency` at the default round trip, so a run with other options is not stored. */
+export function isStored(part: Part, { roundTrip, cases, samples, timeline }: Options): boolean {
+  const defaults = readOptions([])
+  const isDefault = roundTrip === defaults.roundTrip && cases.length === defaults.cases.length && samples >= defaults.samples && !timeline
+  return part !== 'latency' || isDefault
+}
+
+function countOf(option: string, value: string, least = 1): number {
   const count = Number(value)
-  if (!Number.isInteger(count) || count < 1) throw new Error(`${option} ${value} is no count`)
+  if (!Number.isInteger(count) || count < least) throw new Error(`${option} ${value} is no count`)
   return count
 }
 
-function partOf(name: string): Part {
-  const part = PARTS.find((known) => known === name)
-  if (part === undefined) throw new Error(`--only: ${name} is none of ${PARTS.join(', ')}`)
-  return part
+/** The names in a comma-separated list, in the order of `known`. Without a list, all are selected. */
+function selected<Name extends string>(option: string, list: string | undefined, known: readonly Name[]): readonly Name[] {
+  const wanted = list?.split(',') ?? known
+  const unknown = wanted.find((name) => !known.some((one) => one === name))
+  if (unknown !== undefined) throw new Error(`${option}: ${unknown} is none of ${known.join(', ')}`)
+  return known.filter((name) => wanted.includes(name))
 }

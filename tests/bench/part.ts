@@ -24,6 +24,13 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { inOneBrowser } = await import('./tabs.ts')
     return served((base) => inOneBrowser((context) => besideY([context, context, context], base)))
   },
+  async throughput() {
+    const { compareThroughput } = await import('./compare-yjs.ts')
+    const { inOneBrowser } = await import('./tabs.ts')
+    return served((base) => inOneBrowser((_, machine) => compareThroughput([machine, machine, machine], base)))
+  },
+  latency: async (options) => (await import('./latency.ts')).latency(options),
+  'long-list': async () => served((await import('./long-list.ts')).longList),
   room: async () => served((await import('./room.ts')).room),
   async crashes({ closings }) {
     const { crashes } = await import('./crashes.ts')

@@ -4,6 +4,8 @@ import { LATEST_MS, createList } from './tabs.ts'
 
 const REOPENINGS = 10
 const LOG = 50_000
+/** Longer than any pause between two batches of rows. */
+const ROWS_SETTLED_MS = 1_000
 
 /** Repeatedly measures the time from a tab's navigation until its first edit is agreed. */
 export async function reopenings(context: BrowserContext, url: string): Promise<readonly number[]> {
@@ -58,12 +60,17 @@ export async function untilShown(page: Page, lastIndex: number): Promise<number>
   return (await shown.jsonValue()) as number
 }
 
-/** From the tab's navigation until every item has a row. */
-export async function untilWhole(page: Page): Promise<number> {
-  const whole = await page.waitForFunction(
-    () => document.querySelectorAll('[data-item]').length === window.flotilla.items().length && performance.now(),
-    null,
-    { polling: 50, timeout: LATEST_MS },
-  )
-  return (await whole.jsonValue()) as number
+/** From the tab's navigation until it has rendered the last row that it renders without scrolling. */
+export function untilRowsSettled(page: Page): Promise<number> {
+  return page.evaluate(async (settledMs) => {
+    const pollMs = 50
+    let last = { rows: 0, at: 0 }
+    // Polls are counted instead of time, so that one long task cannot end the wait.
+    for (let unchanged = 0; unchanged < settledMs / pollMs; unchanged++) {
+      const rows = document.querySelectorAll('[data-item]').length
+      if (rows !== last.rows) [last, unchanged] = [{ rows, at: performance.now() }, 0]
+      await new Promise((resolve) => setTimeout(resolve, pollMs))
+    }
+    return last.at
+  }, ROWS_SETTLED_MS)
 }

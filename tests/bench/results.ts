@@ -38,7 +38,7 @@ export function keep(part: Part, figures: Figures, seconds: number): void {
 }
 
 function commitHere(): string {
-  const hasChanges = outputOf('git', 'status', '--porcelain', '--', 'shared', 'client', 'server') !== ''
+  const hasChanges = outputOf('git', 'status', '--porcelain', '--', 'shared', 'client', 'server', 'library') !== ''
   return outputOf('git', 'rev-parse', '--short', 'HEAD') + (hasChanges ? ', with changes' : '')
 }
 

@@ -2,19 +2,18 @@
  * A page with a hundred seats, made with `openRoom`, with Yjs and with trystero: in the same three browsers, in turns. Two of them take
  * seats, and the third one comes later.
  */
-import { createServer } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { startNostrRelay } from './nostr-relay.ts'
 import { countFrames, sentBy } from './idle.ts'
+import { startSeatsSite, takeSeats, timeUntilSeen, untilSeen } from './seats-site.ts'
 import { closeTabs, pause, startMachine } from './tabs.ts'
-import { bundle, listen, startYSignaling } from './y-site.ts'
+import { startYSignaling } from './y-site.ts'
 
 const ROUNDS = 5
 const SEATS = 100
-const GAP_MS = 40
 /** A pause, because a browser that opens a page uses all cores for a while. */
 const CALM_MS = 1_000
 
@@ -33,18 +32,12 @@ interface Measures {
 export async function room(base: string): Promise<Figures> {
   const [signaling, relay] = [await startYSignaling(), startNostrRelay()]
   const servers = { flotilla: `${base}flotilla/room.js`, yjs: signaling.url, trystero: (await relay).url }
-  const scripts = new Map(await Promise.all(KINDS.map(async (kind) => [kind, await bundle(`seats-page/${kind}.ts`)] as const)))
   const library = await (await fetch(servers.flotilla)).text()
-  const http = createServer((request, response) => {
-    const kind = KINDS.find((one) => request.url === `/${one}.js`)
-    const page = `<!doctype html><title>Seats</title><script type="module" src="${request.url?.split('?')[0]}.js"></script>`
-    response.writeHead(200, { 'content-type': kind === undefined ? 'text/html' : 'text/javascript' }).end(scripts.get(kind!) ?? page)
-  })
-  const site = `http://localhost:${await listen(http)}/`
+  const site = await startSeatsSite(KINDS)
   const machines = await Promise.all([1, 2, 3].map(() => startMachine()))
   const open = async (kind: Kind, k: number, name: string): Promise<Page> => {
     const page = await machines[k]!.context.newPage()
-    await page.goto(`${site}${kind}?${new URLSearchParams({ room: name, server: servers[kind] })}`)
+    await page.goto(`http://localhost:${site.port}/${kind}?${new URLSearchParams({ room: name, server: servers[kind] })}`)
     await page.waitForFunction(() => 'seats' in window)
     return page
   }
@@ -55,12 +48,11 @@ export async function room(base: string): Promise<Figures> {
       for (const kind of KINDS) await play((k, name) => open(kind, k, name), kind === 'flotilla' ? '' : `hall ${nth}`, measured[kind]!)
   } finally {
     for (const machine of machines) await machine.discard()
-    http.closeAllConnections()
-    http.close()
+    site.close()
     await signaling.close()
     ;(await relay).close()
   }
-  const sizes = { flotilla: library, yjs: scripts.get('yjs')!, trystero: scripts.get('trystero')! }
+  const sizes = { flotilla: library, yjs: site.scripts.get('yjs')!, trystero: site.scripts.get('trystero')! }
   return Object.assign({}, ...KINDS.map((kind) => figuresOf(kind, measured[kind]!, sizes[kind])), beside(measured)) as Figures
 }
 
@@ -74,35 +66,13 @@ async function play(open: (k: number, name: string) => Promise<Page>, name: stri
   for (const page of pages) await untilSeen(page, 2)
   await pause(CALM_MS)
   const before = await sentBy(pages)
-  for (const [k, page] of pages.entries()) {
-    const from = 3 + (k * (SEATS - 2)) / 2
-    const starts = await page.evaluate(takeAll, { from, count: (SEATS - 2) / 2, gap: GAP_MS })
-    const other = pages[1 - k]!
-    await untilSeen(other, from + starts.length - 1)
-    const ends = await other.evaluate(() => [...window.seats.seen])
-    const endOf = new Map(ends)
-    seen.push(...starts.map((at, nth) => endOf.get(from + nth)! - at))
-  }
+  const count = (SEATS - 2) / 2
+  for (const [k, page] of pages.entries()) seen.push(...(await takeSeats(page, pages[1 - k]!, { first: 3 + k * count, count })))
   bytes.push(((await sentBy(pages)).wire - before.wire) / (SEATS - 2))
   await pause(CALM_MS)
   const newcomer = await open(2, link)
-  await untilSeen(newcomer, SEATS)
-  join.push(await newcomer.evaluate(() => Math.max(...window.seats.seen.values()) - performance.timeOrigin))
+  join.push(await timeUntilSeen(newcomer, SEATS))
   await closeTabs([...pages, newcomer])
-}
-
-async function takeAll({ from, count, gap }: { readonly from: number; readonly count: number; readonly gap: number }): Promise<number[]> {
-  const starts: number[] = []
-  for (let seat = from; seat < from + count; seat++) {
-    starts.push(performance.timeOrigin + performance.now())
-    window.seats.take(seat)
-    await new Promise((resolve) => setTimeout(resolve, gap))
-  }
-  return starts
-}
-
-async function untilSeen(page: Page, count: number): Promise<void> {
-  await page.waitForFunction((seats) => window.seats.seen.size >= seats, count, { polling: 20 })
 }
 
 function figuresOf(kind: Kind, { join, seen, bytes }: Measures, script: string): Figures {

@@ -3,7 +3,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import type { Flotilla } from '../../client/tab/console.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { startChromium } from '../support/browser.ts'
-import type { Machine } from '../support/browser.ts'
+import type { ChromiumOptions, Machine } from '../support/browser.ts'
 
 declare global {
   interface Window {
@@ -25,8 +25,8 @@ export const LATEST_MS = 300_000
 /** The polling interval for state that a page does not report. */
 const POLL_MS = 50
 
-export async function startMachine(profile?: string): Promise<Machine> {
-  const machine = await startChromium({ whole: true, ...(profile !== undefined && { profile }) })
+export async function startMachine(profile?: string, options: ChromiumOptions = {}): Promise<Machine> {
+  const machine = await startChromium({ ...options, whole: true, ...(profile !== undefined && { profile }) })
   // tsx compiles functions that run in a page with calls to `__name`, which the page does not define.
   await machine.context.addInitScript('globalThis.__name = (named) => named')
   // Registered before the page's own listener, which sends the farewell.
@@ -37,10 +37,10 @@ export async function startMachine(profile?: string): Promise<Machine> {
 }
 
 /** Runs in a browser that is started only for this. */
-export async function inOneBrowser<T>(work: (context: BrowserContext) => Promise<T>): Promise<T> {
+export async function inOneBrowser<T>(work: (context: BrowserContext, machine: Machine) => Promise<T>): Promise<T> {
   const machine = await startMachine()
   try {
-    return await work(machine.context)
+    return await work(machine.context, machine)
   } finally {
     await machine.discard()
   }
@@ -64,6 +64,14 @@ export async function createList(context: BrowserContext, base: string): Promise
   await page.waitForFunction(() => window.flotilla.status()?.role === 'leader')
   await recordEvents(page)
   return page
+}
+
+/** Adds items a thousand at a time, and waits until they are agreed. */
+export async function addItems(page: Page, count: number): Promise<void> {
+  await page.evaluate(async (items) => {
+    for (let done = 0; done < items; done += 1_000)
+      await Promise.all(Array.from({ length: Math.min(1_000, items - done) }, (_, k) => window.flotilla.add(`item ${done + k}`)))
+  }, count)
 }
 
 /** Creates a list with one tab in each of these browsers. As many of them as can become voters. */

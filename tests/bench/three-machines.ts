@@ -1,6 +1,6 @@
 /** The edit, failover, Yjs and join benchmarks with three separate browsers on one computer. */
 import { LIMITS } from '../../shared/limits.ts'
-import { compareWithYjs } from './compare-yjs.ts'
+import { compareThroughput, compareWithYjs } from './compare-yjs.ts'
 import { editFigures } from './edits.ts'
 import { spread, suffixed } from './figures.ts'
 import type { Figures } from './figures.ts'
@@ -17,7 +17,7 @@ export async function threeMachines(base: string, { closings: count, entries }: 
     const edits = await editFigures(pages)
     const { times, open } = await closings(pages, pages[0]!.url(), count)
     await closeTabs(open)
-    const beside = await compareWithYjs(contexts, base)
+    const beside = { ...(await compareWithYjs(contexts, base)), ...(await compareThroughput(machines, base)) }
     const newcomer = await startMachine()
     machines.push(newcomer)
     const joined = suffixed(await joinAndReopen(contexts, newcomer.context, base, { items: LIMITS.items, entries }), '_full')

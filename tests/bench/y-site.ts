@@ -1,4 +1,4 @@
-/** Serves the Yjs page, and runs y-webrtc's own signaling server as a separate program. */
+/** Serves the Yjs page, and runs the servers of y-webrtc and y-websocket as separate programs. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -36,18 +36,34 @@ export async function startYSite(): Promise<YSite> {
   }
 }
 
-export async function startYSignaling(): Promise<{ readonly url: string; close(): Promise<void> }> {
+interface YServer {
+  readonly port: number
+  readonly url: string
+  close(): Promise<void>
+}
+
+export function startYSignaling(): Promise<YServer> {
+  return startYServer('y-webrtc/bin/server.js', {})
+}
+
+/** `folder` is for the server's LevelDB. */
+export function startYWebsocket(folder: string): Promise<YServer> {
+  return startYServer('y-websocket/bin/server.cjs', { HOST: '127.0.0.1', YPERSISTENCE: folder })
+}
+
+async function startYServer(script: string, settings: Readonly<Record<string, string>>): Promise<YServer> {
   const port = await freePort()
-  const signaling = spawn(process.execPath, [join(ROOT, 'node_modules/y-webrtc/bin/server.js')], {
-    env: { ...process.env, PORT: String(port) },
+  const server = spawn(process.execPath, [join(ROOT, 'node_modules', script)], {
+    env: { ...process.env, ...settings, PORT: String(port) },
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  const ended = once(signaling, 'exit')
-  await once(signaling.stdout, 'data')
+  const ended = once(server, 'exit')
+  await once(server.stdout, 'data')
   return {
-    url: `ws://localhost:${port}`,
+    port,
+    url: `ws://127.0.0.1:${port}`,
     async close() {
-      signaling.kill('SIGKILL')
+      server.kill('SIGKILL')
       await ended
     },
   }

@@ -1,0 +1,76 @@
+/**
+ * A network with delay, on loopback only. Every browser is one round trip from each server and from every other browser. Bandwidth, loss
+ * and TCP's slow start are not modelled.
+ */
+import { createSocket, type Socket as UdpSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+
+export const LOOPBACK = '127.0.0.1'
+/** The relay of a UDP port at `LOOPBACK` has the same port at this address. */
+export const RELAY_ADDRESS = '127.0.0.2'
+/** TCP and TLS 1.3. */
+const HANDSHAKE_TRIPS = 2
+
+export class DelayedNetwork {
+  /** In ms. A change applies to open connections too. */
+  roundTrip: number
+  readonly #proxies = new Set<Server>()
+  readonly #sockets = new Set<Socket>()
+  readonly #relays = new Map<number, UdpSocket>()
+
+  constructor(roundTrip: number) {
+    this.roundTrip = roundTrip
+  }
+
+  /** Returns a new port for a TCP server that the caller started on loopback. To a browser it is a new origin, with nothing cached. */
+  async proxy(serverPort: number): Promise<number> {
+    const proxy = createServer((client) => {
+      const server = connect(serverPort, LOOPBACK)
+      this.#pipe(client, server, performance.now() + HANDSHAKE_TRIPS * this.roundTrip)
+      this.#pipe(server, client, 0)
+    })
+    this.#proxies.add(proxy)
+    await once(proxy.listen(0, LOOPBACK), 'listening')
+    return (proxy.address() as AddressInfo).port
+  }
+
+  /** Relays datagrams to and from a UDP port on loopback. A datagram is dropped unless both its ports were added. */
+  async addUdpPort(port: number): Promise<void> {
+    if (this.#relays.has(port)) return
+    const relay = createSocket('udp4')
+    this.#relays.set(port, relay)
+    relay.on('message', (datagram, sender) => {
+      if (sender.address !== LOOPBACK) return
+      // The sender is looked up on delivery, because a browser may use a port just before it announces it.
+      setTimeout(() => this.#relays.has(port) && this.#relays.get(sender.port)?.send(datagram, port, LOOPBACK), this.roundTrip / 2)
+    })
+    await once(relay.bind(port, RELAY_ADDRESS), 'listening')
+  }
+
+  removeUdpPort(port: number): void {
+    this.#relays.get(port)?.close()
+    this.#relays.delete(port)
+  }
+
+  close(): void {
+    for (const proxy of this.#proxies) proxy.close()
+    for (const socket of this.#sockets) socket.destroy()
+    for (const port of this.#relays.keys()) this.removeUdpPort(port)
+  }
+
+  /** Forwards data in order, half a round trip after it was sent or after the handshake ends at `connectedAt`. */
+  #pipe(from: Socket, to: Socket, connectedAt: number): void {
+    let queue = Promise.resolve()
+    const enqueue = (deliver: () => void): void => {
+      const dueAt = Math.max(performance.now(), connectedAt) + this.roundTrip / 2
+      queue = queue.then(() => (dueAt > performance.now() ? sleep(Math.ceil(dueAt - performance.now())) : undefined)).then(deliver)
+    }
+    this.#sockets.add(from.setNoDelay())
+    from.on('data', (bytes) => enqueue(() => void to.write(bytes)))
+    from.on('close', () => enqueue(() => void to.end()))
+    // A reset is followed by `close`, which is forwarded.
+    from.on('error', () => {})
+  }
+}

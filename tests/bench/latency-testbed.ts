@@ -1,0 +1,102 @@
+/** The browsers and servers of the latency benchmark, connected by a network with delay. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { BrowserContext } from 'playwright-core'
+import { serveKeeper, type SiteProcess } from '../support/site.ts'
+import { startDelayedBrowser } from './delayed-browser.ts'
+import { DelayedNetwork, LOOPBACK } from './delayed-network.ts'
+import type { Options } from './options.ts'
+import { startSeatsSite } from './seats-site.ts'
+import { startYSignaling, startYWebsocket } from './y-site.ts'
+
+const SEATS_KINDS = ['flotilla', 'yjs', 'y-websocket'] as const
+export type SeatsKind = (typeof SEATS_KINDS)[number]
+
+export class Testbed {
+  readonly options: Options
+  readonly network: DelayedNetwork
+  browsers!: readonly [BrowserContext, BrowserContext, BrowserContext]
+  /** Flotilla's origin for tabs whose loading is not measured. */
+  homeOrigin!: string
+  #server!: SiteProcess
+  /** The ports of the seats pages and of the server that each one uses. They are started on first use. */
+  #seatsPorts: Promise<Readonly<Record<SeatsKind | 'pages', number>>> | null = null
+  readonly #cleanups: (() => unknown)[] = []
+
+  constructor(options: Options) {
+    this.options = options
+    this.network = new DelayedNetwork(options.roundTrip)
+  }
+
+  async start(): Promise<void> {
+    this.#server = this.#own(await serveKeeper({ STUN_PORT: 'off' }, { host: LOOPBACK, port: 0, within: [] }))
+    this.homeOrigin = await this.newOrigin()
+    const startBrowser = async (): Promise<BrowserContext> => {
+      const machine = await startDelayedBrowser(this.network)
+      this.#cleanups.push(() => machine.discard())
+      return machine.context
+    }
+    this.browsers = [await startBrowser(), await startBrowser(), await startBrowser()]
+  }
+
+  async close(): Promise<void> {
+    for (const cleanup of this.#cleanups.toReversed()) await cleanup()
+    this.network.close()
+  }
+
+  /** An address of Flotilla's front page for which no browser has stored or cached anything. */
+  async newOrigin(host = LOOPBACK): Promise<string> {
+    return `http://${host}:${await this.network.proxy(this.#serverPort)}/`
+  }
+
+  /** The address of a seats page. The page and its server both have new origins. */
+  async seatsUrl(kind: SeatsKind, room: string): Promise<string> {
+    const ports = await (this.#seatsPorts ??= this.#startSeatsServers())
+    const host = `${LOOPBACK}:${await this.network.proxy(ports[kind])}`
+    const server = kind === 'flotilla' ? `http://${host}/flotilla/room.js` : `ws://${host}`
+    return `http://${LOOPBACK}:${await this.network.proxy(ports.pages)}/${kind}?${new URLSearchParams({ room, server })}`
+  }
+
+  restartServer(): Promise<void> {
+    return this.#server.restart('SIGTERM')
+  }
+
+  /** Runs `work` with another round trip. Setup uses 0 to save time. */
+  async withRoundTrip<T>(roundTrip: number, work: () => Promise<T>): Promise<T> {
+    const before = this.network.roundTrip
+    this.network.roundTrip = roundTrip
+    try {
+      return await work()
+    } finally {
+      this.network.roundTrip = before
+    }
+  }
+
+  /** Measures as often as `--samples` says. */
+  async sample<T>(measure: (nth: number) => Promise<T>): Promise<readonly T[]> {
+    const samples: T[] = []
+    for (let nth = 0; nth < this.options.samples; nth++) samples.push(await measure(nth))
+    return samples
+  }
+
+  get #serverPort(): number {
+    return Number(new URL(this.#server.url).port)
+  }
+
+  async #startSeatsServers(): Promise<Readonly<Record<SeatsKind | 'pages', number>>> {
+    const folder = mkdtempSync(join(tmpdir(), 'y-websocket-'))
+    this.#cleanups.push(() => rmSync(folder, { recursive: true }))
+    return {
+      flotilla: this.#serverPort,
+      yjs: this.#own(await startYSignaling()).port,
+      'y-websocket': this.#own(await startYWebsocket(folder)).port,
+      pages: this.#own(await startSeatsSite(SEATS_KINDS)).port,
+    }
+  }
+
+  #own<T extends { close(): unknown }>(server: T): T {
+    this.#cleanups.push(() => server.close())
+    return server
+  }
+}

@@ -1,0 +1,67 @@
+/** Records when a page first reached each step of opening a list or a room. */
+import type { BrowserContext, Page } from 'playwright-core'
+import type { Figures } from './figures.ts'
+import { pause } from './tabs.ts'
+
+declare global {
+  interface Window {
+    /** In ms since the navigation began. */
+    steps: Record<string, number>
+  }
+}
+
+/** A new tab keeps the browser busy for a moment. */
+const NEW_TAB_MS = 300
+
+/** Opens `url` in a new tab. A list counts as `editable` once it is unlocked and has `items` items; then the tab adds one more. */
+export async function openRecorded(context: BrowserContext, url: string, items = 0): Promise<Page> {
+  const page = await context.newPage()
+  await page.addInitScript(recordSteps, items)
+  await pause(NEW_TAB_MS)
+  await page.goto(url, { waitUntil: 'commit' })
+  return page
+}
+
+export function stepsOf(page: Page): Promise<Figures> {
+  return page.evaluate(() => {
+    const [{ responseEnd }] = performance.getEntriesByType('navigation') as [PerformanceNavigationTiming]
+    return { html: responseEnd, ...window.steps }
+  })
+}
+
+function recordSteps(items: number): void {
+  const steps: Record<string, number> = (window.steps = {})
+  const reach = (step: string): void => void (steps[step] ??= performance.now())
+  window.WebSocket = class extends WebSocket {
+    constructor(url: string | URL, protocols?: string | string[]) {
+      super(url, protocols)
+      reach('socket_created')
+      this.addEventListener('open', () => reach('socket_open'))
+      this.addEventListener('message', ({ data }) => String(data).includes('"tabs"') && reach('joined'))
+    }
+  }
+  window.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(configuration?: RTCConfiguration) {
+      super(configuration)
+      reach('peer_created')
+      this.addEventListener('connectionstatechange', () => this.connectionState === 'connected' && reach('peer_connected'))
+    }
+  }
+  const onChange = (): void => {
+    const status = 'leader_known' in steps && 'applied' in steps ? null : window.flotilla.status()
+    if (status === null) return
+    if (status.peers.length > 0) reach('hello')
+    if (status.leader !== null) reach('leader_known')
+    if (status.lastApplied > 0) reach('applied')
+  }
+  const observer = new MutationObserver(() => {
+    if (window.flotilla === undefined) return
+    if (!('script' in steps)) window.flotilla.subscribe(onChange)
+    reach('script')
+    if (document.querySelector('.list:not([data-locked]) [data-item]') === null || window.flotilla.items().length < items) return
+    reach('editable')
+    observer.disconnect()
+    void window.flotilla.add('mine').then(({ ok }) => ok && reach('agreed'))
+  })
+  observer.observe(document, { subtree: true, childList: true, attributes: true })
+}
