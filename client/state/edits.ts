@@ -6,7 +6,7 @@ import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
 import type { Back, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
-import { overlay, visibleBefore } from '../../shared/list/optimistic.ts'
+import { overlay, visibleBefore, visibleItem } from '../../shared/list/optimistic.ts'
 import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
@@ -84,7 +84,7 @@ export class Edits {
     return this.#redo.at(-1)?.label ?? null
   }
 
-  /** The agreed list with this page's pending commands applied, and the items that those commands affect. Memoized. */
+  /** The agreed list with this page's pending commands applied, and the items that those commands affect. Valid until the next call. */
   view(): { readonly overlay: OptimisticList; readonly own: readonly OwnEdit[] } {
     const { replica, proposals } = this.#client
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
@@ -94,7 +94,7 @@ export class Edits {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
       })
-      this.#overlay = { of: replica, key, value: overlay(replica.level, replica.agreed, pending), own }
+      this.#overlay = { of: replica, key, value: overlay(replica.level, replica.agreed, pending, this.#overlay?.value), own }
     }
     return { overlay: this.#overlay.value, own: this.#overlay.own }
   }
@@ -140,7 +140,7 @@ export class Edits {
 
   /** `was`: the text that the user saw, if it may differ from the list's. */
   delete(id: ItemId, was?: string): void {
-    const item = this.view().overlay.items.find((one) => one.id === id)
+    const item = visibleItem(this.view().overlay.list, id)
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
     const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.view().overlay.list)
@@ -194,8 +194,8 @@ export class Edits {
     if (refused === undefined) return
     this.#refused.delete(id)
     const { text } = refused.item
-    const there = this.view().overlay.items.find((item) => item.id === id)
-    if (there === undefined) this.add(refused.after, [{ text, done: false }])
+    const there = visibleItem(this.view().overlay.list, id)
+    if (there === null) this.add(refused.after, [{ text, done: false }])
     else this.do({ type: 'edit', id, revision: there.revision, was: there.text, text }, 'edit')
   }
 
@@ -261,7 +261,7 @@ export class Edits {
   /** True if the item that this `deleted` toast is about has been restored. */
   #isRestored(toast: ToastId): boolean {
     const deleted = this.#undo.find((step) => step.toast === toast)?.commands[0]
-    return deleted?.type === 'restore' && this.view().overlay.items.some(({ id }) => id === deleted.id)
+    return deleted?.type === 'restore' && visibleItem(this.view().overlay.list, deleted.id) !== null
   }
 
   /** Adds a command with an unknown outcome to the single `unsure` toast. */
@@ -289,9 +289,9 @@ export class Edits {
    * is conditional on these rows being as the previous command left them, so a row is deleted only once its text is in the other row.
    */
   #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
-    // Each command needs the list as the previous ones leave it. Calling `view` for each would recompute thousands of items thousands of
-    // times.
-    const list = this.view().overlay.list.clone()
+    // Each command needs the list as the previous ones leave it, and `view` would replay all pending commands for each. So they are
+    // applied to the overlay here. Each one also outdates the overlay's key, so the next `view` resets it.
+    const { list } = this.view().overlay
     const inverses: Command[] = []
     let isBroken = false
     build((wanted) => {

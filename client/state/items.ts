@@ -3,11 +3,11 @@ import type { StoredIn } from '../../shared/list-client/queries.ts'
 import type { Index } from '../../shared/raft/types.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import type { Item as ListItem } from '../../shared/list/list.ts'
-import type { OptimisticList } from '../../shared/list/optimistic.ts'
+import type { Item as ListItem, List } from '../../shared/list/list.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../shared/list/commands.ts'
 import type { Holder, Item, ItemId, Person, ItemStatus, Stored } from '../view.ts'
+import { ItemArray } from './item-array.ts'
 
 const AGREED: ItemStatus = { is: 'agreed' }
 
@@ -28,19 +28,32 @@ interface Holders {
   holderBy(take: CommandId): Holder
 }
 
+/** What the rendered items are derived from. */
+export interface ItemSources {
+  /** The agreed list with the pending commands applied. */
+  readonly list: List
+  readonly own: readonly OwnEdit[]
+  readonly log: StoredIn | null
+  readonly refused: readonly RefusedItem[]
+  /** The user's overwritten texts, each with the session that overwrote it. */
+  readonly overwritten: ReadonlyMap<ItemId, { readonly text: string; readonly session: string }>
+}
+
 export class Items {
   readonly #holders: Holders
-  readonly #agreed = new WeakMap<ListItem, Item>()
-  readonly #withOther = new WeakMap<Item, Item>()
-  #pending = new Map<ItemId, Item>()
+  readonly #personOf: (session: string) => Person | null
+  readonly #array = new ItemArray()
+  /** The items that had a pending edit or an overwritten text in the last build. They can change while the list does not. */
+  #volatile: readonly ItemId[] = []
+  #holdersVersion = 0
   /** The log index of each item's last change, for changes applied while the page was open. */
   readonly #changedAt = new Map<ItemId, Index>()
   /** Items that are not in `#changedAt` last changed at or before this index. */
   #replayed: Index
-  #cache: { readonly of: readonly ListItem[]; readonly version: number; readonly items: readonly Item[] } | null = null
 
   /** `replayed`: the index up to which the log was applied before this object was created. */
-  constructor(replayed: Index, holders: Holders) {
+  constructor(replayed: Index, holders: Holders, personOf: (session: string) => Person | null) {
+    this.#personOf = personOf
     this.#replayed = replayed
     this.#holders = holders
   }
@@ -63,63 +76,39 @@ export class Items {
     return { storedIn: votersWith(log, index), of: log.upTo.length }
   }
 
-  build(overlay: OptimisticList, edits: readonly OwnEdit[], log: StoredIn | null, refused: readonly RefusedItem[]): readonly Item[] {
-    // Usually nothing is pending. The same array is then returned, so that no rows are compared.
-    const isAllAgreed = edits.length === 0 && refused.length === 0
+  /** Renders only the items that may have changed since the last call. */
+  build({ list, own, log, refused, overwritten }: ItemSources): readonly Item[] {
     const { version } = this.#holders
-    if (isAllAgreed && this.#cache?.of === overlay.items && this.#cache.version === version) return this.#cache.items
-    const statuses = pendingStatuses(edits, log)
-    const asked = new Set(edits.map(({ pending: { session, seq } }) => commandId(session, seq)))
-    const pending = new Map<ItemId, Item>()
-    const items = overlay.items.map((item) => {
-      const standing = statuses.get(item.id)
-      if (standing === undefined) return this.#agreedItem(item)
-      const built = this.#pendingItem(this.#pending.get(item.id), item, standing, asked)
-      pending.set(item.id, built)
-      return built
+    const statuses = pendingStatuses(own, log)
+    const asked = new Set(own.map(({ pending: { session, seq } }) => commandId(session, seq)))
+    const volatile = [...statuses.keys(), ...overwritten.keys()]
+    const stale = version === this.#holdersVersion ? [...this.#volatile, ...volatile] : 'all'
+    this.#volatile = volatile
+    this.#holdersVersion = version
+    const items = this.#array.update(list, stale, (item, before) => {
+      const built = this.#render(item, statuses.get(item.id) ?? AGREED, asked, overwritten)
+      return before !== undefined && isSameItem(before, built) ? before : built
     })
-    this.#pending = pending
-    if (isAllAgreed) this.#cache = { of: overlay.items, version, items }
-    return withRefused(items, refused)
+    return withRefused(items, refused, (id) => this.#array.find(id))
   }
 
-  /** Attaches the user's overwritten texts to their items, as `other`. Unchanged items keep their object identity. */
-  withOthers(
-    items: readonly Item[],
-    others: ReadonlyMap<ItemId, { readonly text: string; readonly session: string }>,
-    personOf: (session: string) => Person | null,
-  ): readonly Item[] {
-    if (others.size === 0) return items
-    return items.map((item) => {
-      const other = others.get(item.id)
-      if (other === undefined || other.text === item.text || item.standing.is === 'refused') return item
-      const by = personOf(other.session)
-      const before = this.#withOther.get(item)
-      if (before?.other?.text === other.text && before.other.by?.name === by?.name) return before
-      const built: Item = { ...item, other: { text: other.text, by } }
-      this.#withOther.set(item, built)
-      return built
-    })
-  }
-
-  #agreedItem(item: ListItem): Item {
-    const known = this.#agreed.get(item)
-    const holder = item.holder === undefined ? undefined : this.#holders.holderBy(item.holder)
-    if (known !== undefined && known.holder === holder) return known
-    const { id, text, revision, done } = item
-    const built = { id, text, revision, done, standing: AGREED, ...(holder !== undefined && { holder }) }
-    this.#agreed.set(item, built)
+  /** `asked` holds the ids of commands that are not yet agreed. */
+  #render(item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>, overwritten: ItemSources['overwritten']): Item {
+    const { id, text, revision, done, holder: take } = item
+    const other = overwritten.get(id)
+    let built: Item = { id, text, revision, done, standing }
+    if (take !== undefined) built = { ...built, holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
+    if (other !== undefined && other.text !== text) built = { ...built, other: { text: other.text, by: this.#personOf(other.session) } }
     return built
   }
-
-  /** Builds a pending item, reusing `before` if it is equal. `asked` holds the ids of commands that are not yet agreed. */
-  #pendingItem(before: Item | undefined, item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>): Item {
-    const { id, text, revision, done, holder: take } = item
-    const holder = take === undefined ? {} : { holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
-    const built = { id, text, revision, done, standing, ...holder }
-    return before !== undefined && JSON.stringify(before) === JSON.stringify(built) ? before : built
-  }
 }
+
+function isSameItem(a: Item, b: Item): boolean {
+  if (a.text !== b.text || a.revision !== b.revision || a.done !== b.done) return false
+  return isSameValue(a.standing, b.standing) && isSameValue(a.holder, b.holder) && isSameValue(a.other, b.other)
+}
+
+const isSameValue = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** The item that a command is about. Null for the list's name. */
 export function subjectOf(command: Command, id: string): ItemId | null {
@@ -146,16 +135,25 @@ function pendingStatuses(edits: readonly OwnEdit[], log: StoredIn | null): Reado
 
 const votersWith = ({ upTo }: StoredIn, index: Index): number => upTo.filter((stored) => stored >= index).length
 
-/** The same items, with the refused texts at their places. */
+/** The same items, with the refused texts at their places. `find` looks up one of `items`. */
 export function withRefused<T extends Pick<Item, 'id'>>(
-  items: readonly (T | Item)[],
+  items: readonly T[],
   refused: readonly RefusedItem[],
+  find = (id: ItemId): T | undefined => items.find((item) => item.id === id),
 ): readonly (T | Item)[] {
-  return refused.reduce((all, { item, after }) => insert(all, item, after), items)
-}
-
-function insert<T extends Pick<Item, 'id'>>(items: readonly T[], item: T, after: ItemId | null): readonly T[] {
-  const rest = items.filter(({ id }) => id !== item.id)
-  const at = after === null ? 0 : rest.findIndex(({ id }) => id === after) + 1
-  return after !== null && at === 0 ? [...rest, item] : [...rest.slice(0, at), item, ...rest.slice(at)]
+  if (refused.length === 0) return items
+  const all: (T | Item)[] = items.slice()
+  const inserted = new Map<ItemId, Item>()
+  const indexOf = (id: ItemId): number => {
+    const item = inserted.get(id) ?? find(id)
+    return item === undefined ? -1 : all.indexOf(item)
+  }
+  for (const { item, after } of refused) {
+    const replaced = indexOf(item.id)
+    if (replaced >= 0) all.splice(replaced, 1)
+    const at = after === null ? 0 : indexOf(after) + 1
+    all.splice(after !== null && at === 0 ? all.length : at, 0, item)
+    inserted.set(item.id, item)
+  }
+  return all
 }

@@ -116,12 +116,13 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   /** Each condition is checked against the agreed list as the commands before it will leave it. */
   override checked(proposals: readonly Proposal[]): readonly Proposal[] {
-    const list = this.agreed.clone()
+    // A single command needs no copy of the list.
+    const clone = proposals.length > 1 ? this.agreed.clone() : null
     return proposals.map(({ header, bytes }) => {
       const command = this.readOwn(bytes)
       if (command === null) return { header, bytes }
-      if (!conditionsHold(list.order, command)) return { header, bytes: SKIP }
-      list.apply(this.level, command, { id: commandId(header.session, header.seq) })
+      if (!conditionsHold((clone ?? this.agreed).order, command)) return { header, bytes: SKIP }
+      clone?.apply(this.level, command, { id: commandId(header.session, header.seq) })
       return { header, bytes: command.if === undefined ? bytes : packCommand(withoutConditions(command)) }
     })
   }

@@ -26,6 +26,15 @@ export interface SnapshotItem {
   readonly deleted: boolean
 }
 
+/** The list that a clone was copied from, and the versions of both orders at that time. */
+interface Origin {
+  readonly list: List
+  readonly version: number
+  readonly cloneVersion: number
+  /** The sum for both lists. */
+  readonly tombstoneChanges: number
+}
+
 /** Only the owner of a list applies commands to it. Others get views and clones. */
 export class List {
   #name = ''
@@ -34,9 +43,11 @@ export class List {
   #order = new Order()
   /** The ids of deleted items, the earliest deleted first. */
   #tombstones = new Set<ItemId>()
+  #tombstoneChanges = 0
   #size = 0
   #past: ListHistory | null = new ListHistory()
   #view: ListView | null = null
+  #origin: Origin | null = null
 
   /** A list from its parts: all `items` in order, including deleted ones, and the ids of the deleted ones, the earliest deleted first. */
   static of(was: {
@@ -81,7 +92,7 @@ export class List {
     return this.#tombstones
   }
 
-  get order(): Pick<Order, 'find' | 'first' | 'last'> {
+  get order(): Pick<Order, 'find' | 'first' | 'last' | 'version' | 'changedSince'> {
     return this.#order
   }
 
@@ -97,6 +108,7 @@ export class List {
     const slot = 'id' in command ? this.#order.find(command.id) : null
     const before = slot === null ? null : { item: slot.item, deleted: slot.deleted }
     const result = this.#execute(command, { id, level })
+    if (slot !== null) this.#order.logChange(slot.item.id)
     if (this.#past === null || level < PAST_LEVEL || !result.ok) return result
     if (command.type === 'add') this.#past.add(id, command.at ?? null)
     else if (slot !== null && before !== null) this.#past.change(before, slot, id, command.at ?? null)
@@ -130,18 +142,40 @@ export class List {
     return this.#view
   }
 
-  /** An independent copy for trying out commands. It shares the immutable items, and has no history. */
-  clone(): List {
-    const clone = new List()
+  /**
+   * An independent copy for trying out commands. It shares the immutable items, and has no history. `reusable` is an earlier clone that the
+   * caller no longer needs. If possible it is reset and returned, which takes time only for the items that changed in either list.
+   */
+  clone(reusable: List | null = null): List {
+    const clone = reusable !== null && reusable.#resetItems(this) ? reusable : this.#cloneItems()
+    const tombstoneChanges = this.#tombstoneChanges + clone.#tombstoneChanges
+    clone.#origin = { list: this, version: this.#order.version, cloneVersion: clone.#order.version, tombstoneChanges }
     clone.#name = this.#name
     clone.#namedBy = this.#namedBy
     clone.#nameWentBackBy = this.#nameWentBackBy
-    clone.#order = this.#order.clone()
-    clone.#tombstones = new Set(this.#tombstones)
     clone.#size = this.#size
     clone.#past = null
     clone.#view = this.#view
     return clone
+  }
+
+  #cloneItems(): List {
+    const clone = new List()
+    clone.#order = this.#order.clone()
+    clone.#tombstones = new Set(this.#tombstones)
+    return clone
+  }
+
+  /** Gives this clone the current items of `source`. Returns false, and changes nothing, if their differences are unknown. */
+  #resetItems(source: List): boolean {
+    if (this.#origin?.list !== source) return false
+    const theirs = source.#order.changedSince(this.#origin.version)
+    const ours = this.#order.changedSince(this.#origin.cloneVersion)
+    if (theirs === null || ours === null) return false
+    this.#order.copyFrom(source.#order, new Set([...theirs, ...ours]))
+    // The order of the tombstones matters, so they are copied as a whole.
+    if (this.#origin.tombstoneChanges !== source.#tombstoneChanges + this.#tombstoneChanges) this.#tombstones = new Set(source.#tombstones)
+    return true
   }
 
   #add(command: Command & { type: 'add' }, id: CommandId): CommandResult {
@@ -262,6 +296,7 @@ export class List {
     slot.deleted = deleted
     this.#size += deleted ? -1 : 1
     this.#view = null
+    this.#tombstoneChanges += 1
     if (!deleted) this.#tombstones.delete(slot.item.id)
     else this.#tombstones.add(slot.item.id)
     if (this.#tombstones.size > LIMITS.tombstones) this.#evictOldestTombstone()

@@ -11,17 +11,32 @@ export interface Pending {
 
 export interface OptimisticList {
   readonly name: string
-  /** Unchanged items are the same objects as in the agreed view. */
+  /** Unchanged items are the same objects as in the agreed view. Computed on demand, with a pass over the whole list. */
   readonly items: readonly Item[]
-  /** The list with all pending commands applied, from which the next command's undo is computed. Callers must not modify it. */
+  /** The list with all pending commands applied, from which the next command's undo is computed. */
   readonly list: List
 }
 
-/** `pending` is in the order of submission and has no command that `agreed` has applied. `agreed` does not change. */
-export function overlay(level: number, agreed: List, pending: readonly Pending[]): OptimisticList {
-  const list = pending.length === 0 ? agreed : agreed.clone()
+/**
+ * `pending` is in the order of submission and has no command that `agreed` has applied. `agreed` does not change. `previous` is an earlier
+ * result. Its list is reused, so that the work does not depend on the number of items, and it must not be used afterwards.
+ */
+export function overlay(level: number, agreed: List, pending: readonly Pending[], previous: OptimisticList | null = null): OptimisticList {
+  const list = agreed.clone(previous?.list)
   for (const { session, seq, command } of pending) list.apply(level, command, { id: commandId(session, seq) })
-  return { ...list.view(), list }
+  return {
+    name: list.name,
+    list,
+    get items() {
+      return list.view().items
+    },
+  }
+}
+
+/** Null if the item is deleted or unknown. */
+export function visibleItem(list: List, id: ItemId): Item | null {
+  const slot = list.order.find(id)
+  return slot === null || slot.deleted ? null : slot.item
 }
 
 /**

@@ -1,9 +1,6 @@
 /**
- * The order of all items that the list remembers, including deleted ones: a linked list with an index by id.
- *
- * The page clones the list for every frame that it draws. Copying an index of 5,000 ids would take most of that time (1.5 of 1.6 ms), so
- * clones share it. The index only grows, and only the owner adds to it. A clone has fewer slots and therefore does not see later ones.
- * Items that are added to a clone go into an index of its own.
+ * The order of all items that the list remembers, including deleted ones: a linked list with an index by id. It logs which slots changed,
+ * so that a clone or a rendered array can be updated without a pass over all items.
  */
 import { assert } from '../assert.ts'
 import type { CommandId, ItemId, Settable } from './commands.ts'
@@ -31,8 +28,6 @@ export interface Slot {
   setBy: Setters
   /** The undo or redo that made the last change, if it was one. `setBy` does not name it. Known from level 3 on. */
   wentBackBy: WentBack
-  /** The index of this slot in its order. */
-  at: number
   previous: Slot | null
   next: Slot | null
 }
@@ -44,18 +39,14 @@ export function changedBy({ setBy, wentBackBy }: Pick<Slot, 'setBy' | 'wentBackB
   return wentBackBy[what] ?? setBy[what]
 }
 
-/** How many slots of evicted items may accumulate before the index is rebuilt. */
-const SPARE_MAX = 4_096
+/** The change log retains at least this many entries. A reader that is further behind starts over, which is then faster too. */
+const CHANGES_RETAINED = 256
 
 export class Order {
-  #index = new Map<ItemId, number>()
-  /** The index of the items added to this clone. Null for the owner of the shared index. */
-  #own: Map<ItemId, number> | null = null
-  /** Positions in the shared index from here on belong to later items, which this clone does not have. */
-  #ownFrom = Number.POSITIVE_INFINITY
-  /** Null where an item was evicted. */
-  #slots: (Slot | null)[] = []
-  #size = 0
+  readonly #slots = new Map<ItemId, Slot>()
+  /** The ids of the slots that changed last, oldest first. The last entry led to `#version`. */
+  readonly #changes: ItemId[] = []
+  #version = 0
   #first: Slot | null = null
   #last: Slot | null = null
 
@@ -67,20 +58,32 @@ export class Order {
     return this.#last
   }
 
+  /** Grows with every change of a slot. */
+  get version(): number {
+    return this.#version
+  }
+
   find(id: ItemId): Slot | null {
-    const shared = this.#index.get(id)
-    const at = shared !== undefined && shared < this.#ownFrom ? shared : this.#own?.get(id)
-    return at === undefined ? null : (this.#slots[at] ?? null)
+    return this.#slots.get(id) ?? null
+  }
+
+  /** The ids of all slots that were added, changed, relinked or forgotten since `version`. Null if the log does not reach back that far. */
+  changedSince(version: number): readonly ItemId[] | null {
+    const from = this.#changes.length - (this.#version - version)
+    return from < 0 ? null : this.#changes.slice(from)
+  }
+
+  /** Call for a slot whose fields are changed from outside. */
+  logChange(id: ItemId): void {
+    this.#version += 1
+    if (this.#changes.push(id) > 2 * CHANGES_RETAINED) this.#changes.splice(0, CHANGES_RETAINED)
   }
 
   /** Places a new item directly after `previous`, or at the start. */
   insert(item: Item, setBy: Setters, deleted: boolean, previous: Slot | null, wentBackBy: WentBack = NOTHING): Slot {
     assert(this.find(item.id) === null, 'an id is given once')
-    const slot: Slot = { item, deleted, setBy, wentBackBy, at: this.#slots.length, previous: null, next: null }
-    const index = this.#own ?? this.#index
-    index.set(item.id, slot.at)
-    this.#slots.push(slot)
-    this.#size += 1
+    const slot: Slot = { item, deleted, setBy, wentBackBy, previous: null, next: null }
+    this.#slots.set(item.id, slot)
     this.#link(slot, previous)
     return slot
   }
@@ -93,37 +96,34 @@ export class Order {
 
   forget(slot: Slot): void {
     this.#unlink(slot)
-    this.#slots[slot.at] = null
-    this.#size -= 1
-    if (this.#slots.length > 2 * this.#size + SPARE_MAX) this.#reindex()
+    this.#slots.delete(slot.item.id)
   }
 
   clone(): Order {
     const order = new Order()
-    order.#index = this.#index
-    order.#own = new Map(this.#own)
-    order.#ownFrom = Math.min(this.#ownFrom, this.#slots.length)
-    order.#slots = Array.from(this.#slots, () => null)
-    order.#size = this.#size
-    for (let slot = this.#first; slot !== null; slot = slot.next) {
-      const copy: Slot = { ...slot, previous: null, next: null }
-      order.#slots[copy.at] = copy
-      order.#link(copy, order.#last)
-    }
+    for (let slot = this.#first; slot !== null; slot = slot.next)
+      order.insert(slot.item, slot.setBy, slot.deleted, order.#last, slot.wentBackBy)
     return order
   }
 
-  /** Builds a new index. Existing clones keep the old one. */
-  #reindex(): void {
-    this.#index = new Map()
-    this.#own = null
-    this.#ownFrom = Number.POSITIVE_INFINITY
-    this.#slots = []
-    for (let slot = this.#first; slot !== null; slot = slot.next) {
-      slot.at = this.#slots.length
-      this.#index.set(slot.item.id, slot.at)
-      this.#slots.push(slot)
+  /** Makes this order equal to `source`. `ids` must include every slot that changed in either since they were last equal. */
+  copyFrom(source: Order, ids: ReadonlySet<ItemId>): void {
+    for (const id of ids) {
+      const slot = source.find(id)
+      // An existing slot is updated in place, because unchanged neighbours link to it.
+      if (slot === null) this.#slots.delete(id)
+      else this.#slots.set(id, Object.assign(this.find(id) ?? { ...slot }, slot))
+      this.logChange(id)
     }
+    const own = (slot: Slot | null): Slot | null => (slot === null ? null : this.find(slot.item.id))
+    for (const id of ids) {
+      const slot = this.find(id)
+      if (slot === null) continue
+      slot.previous = own(slot.previous)
+      slot.next = own(slot.next)
+    }
+    this.#first = own(source.#first)
+    this.#last = own(source.#last)
   }
 
   #link(slot: Slot, previous: Slot | null): void {
@@ -134,6 +134,7 @@ export class Order {
     else previous.next = slot
     if (next === null) this.#last = slot
     else next.previous = slot
+    this.#logLinks(slot)
   }
 
   #unlink(slot: Slot): void {
@@ -141,5 +142,12 @@ export class Order {
     else slot.previous.next = slot.next
     if (slot.next === null) this.#last = slot.previous
     else slot.next.previous = slot.previous
+    this.#logLinks(slot)
+  }
+
+  #logLinks({ item, previous, next }: Slot): void {
+    this.logChange(item.id)
+    if (previous !== null) this.logChange(previous.item.id)
+    if (next !== null) this.logChange(next.item.id)
   }
 }

@@ -163,7 +163,7 @@ describe('views, clones and invariants', () => {
     expect(fixture.summary).toBe('milk bread')
   })
 
-  test('clones stay correct after the original evicts thousands of items and rebuilds its index', () => {
+  test('clones stay correct after the original evicts thousands of items', () => {
     const fixture = new ListFixture()
     const goes = fixture.add('ada', 'goes')
     const stays = fixture.add('ada', 'stays')

@@ -25,8 +25,8 @@ const texts = (items: readonly { readonly text: string }[]) => items.map((item) 
 describe('the optimistic list', () => {
   test('overlay returns the agreed items if no command is pending', () => {
     const { list } = breadAndMilk()
-    const seen = overlay(4, list, [])
-    expect(seen.items).toBe(list.view().items)
+    const { items } = list.view()
+    expect(overlay(4, list, []).items).toBe(items)
   })
 
   test('overlay applies pending commands, also to pending items, and unchanged items keep their identity', () => {
