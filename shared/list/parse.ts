@@ -20,18 +20,29 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   const type = own(value, 'type')
   if (typeof type !== 'string') return malformed('type')
   if (!isType(type) || COMMANDS[type].since > level) return { ok: false, error: { type: 'unknown-command', got: type.slice(0, ID_MAX) } }
-  const later = laterFields(type)
-  const fields = ([...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (later[field] ?? 0) <= level)
+  const fields = fieldsAt(type, level)
   const unknownField =
-    unknownFieldIn(value, ['type', ...fields]) ??
-    unknownFieldIn(own(value, 'back'), ['from', 'to']) ??
-    unknownFieldInConditions(own(value, 'if'))
+    unknownFieldIn(value, fields) ?? unknownFieldIn(own(value, 'back'), ['from', 'to']) ?? unknownFieldInConditions(own(value, 'if'))
   if (unknownField !== null) return { ok: false, error: { type: 'unknown-command', got: `${type}.${unknownField.slice(0, ID_MAX)}` } }
-  const wrong = fields.find((field) => !CHECKS[field](own(value, field)))
-  if (wrong !== undefined) return malformed(wrong)
-  const given = fields.flatMap((field) => (own(value, field) === undefined ? [] : [[field, copied(own(value, field))]]))
+  const command: Record<string, unknown> = {}
+  for (const field of fields) {
+    const given = own(value, field)
+    if (!CHECKS[field](given)) return malformed(field)
+    if (given !== undefined) command[field] = copied(given)
+  }
   // All fields of this type have passed their checks.
-  return { ok: true, value: { type, ...Object.fromEntries(given) } as Command }
+  return { ok: true, value: command as unknown as Command }
+}
+
+type FieldName = keyof typeof CHECKS
+
+/** Memoizes `fieldsAt`, by level and type. Every tab parses every command several times. */
+const FIELDS: Partial<Record<Command['type'], readonly FieldName[]>>[] = []
+
+function fieldsAt(type: Command['type'], level: number): readonly FieldName[] {
+  const known = (FIELDS[level] ??= {})
+  known[type] ??= (['type', ...COMMANDS[type].fields, 'at', 'if'] as const).filter((field) => (laterFields(type)[field] ?? 0) <= level)
+  return known[type]
 }
 
 /** False if there are unpaired surrogates, which UTF-8 cannot represent. */
@@ -57,6 +68,7 @@ function own(fields: Fields, field: string): unknown {
 }
 
 const CHECKS = {
+  type: isType,
   id: isId,
   after: (value: unknown) => value === null || value === END || isId(value),
   text: isWellFormed,
@@ -93,7 +105,8 @@ function isCondition(value: unknown): value is Condition {
 }
 
 function unknownFieldInConditions(value: unknown): string | null {
-  const unknownFields = Array.isArray(value) ? value.map((one) => unknownFieldIn(one, ['id', 'textHash', 'done'])) : []
+  if (!Array.isArray(value)) return null
+  const unknownFields = value.map((one) => unknownFieldIn(one, ['id', 'textHash', 'done']))
   return unknownFields.find((field) => field !== null) ?? null
 }
 
