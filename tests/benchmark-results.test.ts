@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { ratiosOf } from './bench/compare-commits.ts'
-import { PAGE, README, readResults } from './bench/results.ts'
+import { PARTS, argsFor, isStored, readOptions } from './bench/options.ts'
+import { PAGE, README, readResults, type Results } from './bench/results.ts'
 import { withFigures, withResults } from './bench/tables.ts'
 
 test('docs/benchmarks.md shows the newest stored results', () => {
@@ -12,6 +13,40 @@ test('docs/benchmarks.md shows the newest stored results', () => {
 test('the README has the figures of the newest results', () => {
   const readme = readFileSync(README, 'utf8')
   expect(readme, '`npm run bench` writes the section on figures').toBe(withFigures(readme, readResults()))
+})
+
+const EMPTY_PAGE = '\n## Results\n\n\n## Method\n'
+
+test('the result table judges ratios and round trips against their aims, and names the commit of each part', () => {
+  const figures = {
+    latency_room_join_ms: 1_500,
+    latency_room_join_y_webrtc_ms: 1_500,
+    latency_leader_edit_ms: 62,
+    latency_leader_edit_trips: 0.62,
+    latency_edit_y_webrtc_ms: 52,
+  }
+  const page = withResults(EMPTY_PAGE, {
+    latency: { commit: 'bbb', machine: 'a machine', figures },
+    core: { commit: 'aaa', machine: 'a machine', figures: {} },
+  })
+  expect(page).toContain('| 1,500 ms (1×) | y-webrtc: 1,500 ms | under 1×: missed |')
+  expect(page).toContain('| 62 ms (0.6 R) | y-webrtc: 52 ms | at most 0.6 R: met |')
+  expect(page).toContain('| The heap with that list | not measured |  | under 15 MB |')
+  expect(page).toContain('Measured at aaa (`core`); bbb (`latency`).')
+})
+
+test('once every part is stored, a row whose figure no part reports is an error', () => {
+  const results: Results = Object.fromEntries(PARTS.map((part) => [part, { commit: 'aaa', machine: 'a machine', figures: {} }]))
+  expect(() => withResults(EMPTY_PAGE, results)).toThrow('no part reports')
+})
+
+test("the latency options reach the part's process, and only a run with their defaults is stored", () => {
+  expect(isStored('latency', readOptions([]))).toBe(true)
+  for (const option of ['--round-trip=0', '--case=link,edit', '--samples=1', '--timeline']) {
+    const options = readOptions(['--only=latency', option])
+    expect(readOptions(argsFor('latency', options))).toEqual(options)
+    expect(isStored('latency', options)).toBe(false)
+  }
 })
 
 test('comparing two commits gives a ratio for each round, for the figures that both report', () => {

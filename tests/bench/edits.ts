@@ -55,13 +55,13 @@ export interface EditTimes {
   readonly seen: number[]
 }
 
-/** Edits from one tab, one after the other, with a pause of `gap` ms before each. */
+/** Edits from one tab, one after the other, with a pause of `gap` ms before each. Returns when each began, by its id. */
 export async function oneByOne(
   from: Page,
   to: Page,
   pace: { readonly count: number; readonly gap: number },
   edits: EditTimes,
-): Promise<void> {
+): Promise<ReadonlyMap<string, number>> {
   const mine = await from.evaluate(async ({ count, gap }) => {
     const all: { id: string; start: number; took: number }[] = []
     for (let k = 0; k < count; k++) {
@@ -80,6 +80,7 @@ export async function oneByOne(
   )
   edits.agreed.push(...mine.map(({ took }) => took))
   edits.seen.push(...seen.map((at, k) => at - mine[k]!.start))
+  return new Map(mine.map(({ id, start }) => [id, start]))
 }
 
 /** Edits a second, proposed one by one without waiting, until every tab has applied them all. */

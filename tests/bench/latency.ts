@@ -257,10 +257,25 @@ function medianOf(openings: Openings, step: string): number {
 
 async function editFigures({ options }: Testbed, name: string, from: Page, to: Page): Promise<Figures> {
   const times: EditTimes = { agreed: [], seen: [] }
-  await oneByOne(from, to, { count: EDITS, gap: EDIT_GAP_MS }, times)
+  const rows = await to.evaluateHandle(recordRows)
+  const starts = await oneByOne(from, to, { count: EDITS, gap: EDIT_GAP_MS }, times)
+  await to.waitForFunction(([shown, ids]) => ids.every((id) => shown.has(id)), [rows, [...starts.keys()]] as const, { polling: 50 })
+  const shownAt = new Map(await rows.evaluate((shown) => [...shown]))
   return {
     [`latency_${name}_ms`]: round(p50(times.seen), 1),
+    [`latency_${name}_shown_ms`]: round(p50([...starts].map(([id, start]) => shownAt.get(id)! - start)), 1),
     [`latency_${name}_own_ms`]: round(p50(times.agreed), 1),
     ...(options.roundTrip > 0 && { [`latency_${name}_trips`]: round(p50(times.seen) / options.roundTrip) }),
   }
+}
+
+/** Runs in a page. Returns a map that receives the time at which each item's row is first in the DOM. */
+function recordRows(): Map<string, number> {
+  const shownAt = new Map<string, number>()
+  new MutationObserver(() => {
+    const now = performance.timeOrigin + performance.now()
+    for (const { dataset } of document.querySelectorAll<HTMLElement>('[data-item]'))
+      if (!shownAt.has(dataset['item']!)) shownAt.set(dataset['item']!, now)
+  }).observe(document.body, { subtree: true, childList: true })
+  return shownAt
 }

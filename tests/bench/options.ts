@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util'
 
 /** In this order, so that parts without a browser run first. */
-const PARTS = [
+export const PARTS = [
   'sim',
   'core',
   'latency',
@@ -24,6 +24,8 @@ export type Part = (typeof PARTS)[number]
 
 const LATENCY_CASES = ['room', 'link', 'long-link', 'keeper-link', 'reopen', 'edit', 'keeper-edit'] as const
 export type LatencyCase = (typeof LATENCY_CASES)[number]
+
+export const DEFAULT_ROUND_TRIP_MS = 100
 
 export interface Options {
   /** Print one JSON object on the last line. */
@@ -55,7 +57,7 @@ export function readOptions(args: readonly string[]): Options {
       closings: { type: 'string', default: '30' },
       entries: { type: 'string', default: '100000' },
       only: { type: 'string' },
-      'round-trip': { type: 'string', default: '100' },
+      'round-trip': { type: 'string', default: String(DEFAULT_ROUND_TRIP_MS) },
       case: { type: 'string' },
       samples: { type: 'string', default: '3' },
       timeline: { type: 'boolean', default: false },
