@@ -1,6 +1,8 @@
 /** Sends and receives frames, counts their bytes, and drops what cannot be read or belongs to another cluster. */
 import type { Message } from '../raft/messages.ts'
+import { COMPACT_PROTOCOL, compactFrame, expandFrame, isCompactFrame, type Address } from '../wire/compact-frame.ts'
 import { decodeFrame, encodeFrames, type ClusterId } from '../wire/envelope.ts'
+import { accept } from '../wire/result.ts'
 import type { Counts } from './options.ts'
 import type { TabId, Transport } from './ports.ts'
 import type { Routes } from './routes.ts'
@@ -36,7 +38,8 @@ export class FrameIo {
   post(cluster: ClusterId, messages: readonly Message[]): void {
     for (const [tab, readable] of this.#routes.groupByTab(messages)) {
       for (const message of readable) this.#countEntries(message)
-      for (const frame of encodeFrames(cluster, readable)) this.send(tab, frame)
+      const address = this.#routes.protocolOf(tab) >= COMPACT_PROTOCOL ? sharedAddress(cluster, readable) : null
+      for (const frame of encodeFrames(cluster, readable)) this.send(tab, address === null ? frame : compactFrame(frame, address))
     }
   }
 
@@ -51,8 +54,9 @@ export class FrameIo {
   }
 
   /** Decodes the messages in a frame. Those that are malformed or from another cluster are counted and dropped. */
-  open(frame: Uint8Array, cluster: ClusterId | null): readonly Message[] {
-    const read = decodeFrame(frame)
+  open(tab: TabId, frame: Uint8Array, cluster: ClusterId | null): readonly Message[] {
+    const plain = isCompactFrame(frame) ? expandFrame(frame, this.#routes.addressesFrom(tab, cluster)) : accept(frame)
+    const read = plain.ok ? decodeFrame(plain.value) : plain
     if (!read.ok) return this.#refuse(`frame ${read.error.type}`)
     if (read.value.cluster !== cluster) return this.#refuse('another cluster')
     for (const refused of read.value.refused) this.count(`message ${refused.type}`)
@@ -73,4 +77,10 @@ export class FrameIo {
     this.#entries += message.entries.length
     this.#messagesWithEntries++
   }
+}
+
+/** Null unless all messages have the same sender and receiver, as they do between tabs with one node each. */
+function sharedAddress(cluster: ClusterId, messages: readonly Message[]): Address | null {
+  const { from, to } = messages[0]!
+  return messages.every((message) => message.from === from && message.to === to) ? [cluster, from, to] : null
 }

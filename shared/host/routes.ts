@@ -1,5 +1,7 @@
 /** Which tab hosts which node, according to the tabs' HELLOs. The newest incarnation wins (K3). */
 import type { Message } from '../raft/messages.ts'
+import type { Address } from '../wire/compact-frame.ts'
+import type { ClusterId } from '../wire/envelope.ts'
 import type { Hello, HostedNode } from '../wire/hello.ts'
 import { inProtocol } from '../wire/messages.ts'
 import { PROTOCOL } from '../limits.ts'
@@ -69,7 +71,18 @@ export class Routes {
 
   /** The message in a form that this tab's build can read. */
   readable<M extends Message>(message: M, tab: TabId): M {
-    return inProtocol(message, this.#peers.get(tab)?.hello.protocol.max ?? PROTOCOL.min)
+    return inProtocol(message, this.protocolOf(tab))
+  }
+
+  /** The newest protocol that a tab reads. */
+  protocolOf(tab: TabId): number {
+    return this.#peers.get(tab)?.hello.protocol.max ?? PROTOCOL.min
+  }
+
+  /** The addresses that a message from this tab can have: from one of its nodes to one that was started here. */
+  addressesFrom(tab: TabId, cluster: ClusterId | null): readonly Address[] {
+    if (cluster === null) return []
+    return this.hostedBy(tab).flatMap((from) => [...this.#started.keys()].map((to): Address => [cluster, from, to]))
   }
 
   /** True if this HELLO shows that the tab has switched clusters, which means that its previous nodes have stopped. */

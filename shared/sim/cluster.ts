@@ -184,7 +184,7 @@ export class Cluster implements PageOwner {
 
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
     const { mark } = this.machines[from.machine]!.storage
-    for (const message of messagesInFrame(bytes)) {
+    for (const message of messagesInFrame(from, to, bytes)) {
       this.invariants.sent(message, mark)
       if (this.simulation.isTracing) this.simulation.trace(from.name, `-> ${to.name} ${JSON.stringify(message, withoutBytes)}`)
     }

@@ -17,7 +17,7 @@ import type { ScheduledEvent } from './event-queue.ts'
 import type { Prng } from './prng.ts'
 import type { Profile } from './parameters.ts'
 import type { Storage } from './storage.ts'
-import type { Station, SimulationNetwork } from './transport.ts'
+import { AnnouncedNodes, type Station, type SimulationNetwork } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
 
@@ -87,6 +87,7 @@ export class SimPage implements Station {
   readonly options: SupervisorOptions
   /** A separate random stream, so that removing one crash does not change the others. */
   readonly fate: Prng
+  readonly announced = new AnnouncedNodes()
   isAlive = true
   isFrozen = false
   client: ListSupervisor | ListClient | null = null

@@ -2,7 +2,11 @@
 import type { Clock, Millis, TabId, Transport, TransportListener } from '../host/ports.ts'
 import type { ScheduledEvent } from './event-queue.ts'
 import type { Message } from '../raft/messages.ts'
-import { decodeFrame } from '../wire/envelope.ts'
+import type { NodeId } from '../raft/types.ts'
+import { expandFrame, isCompactFrame, type Address } from '../wire/compact-frame.ts'
+import { decodeFrame, type ClusterId } from '../wire/envelope.ts'
+import { decodeHello } from '../wire/hello.ts'
+import { accept } from '../wire/result.ts'
 
 /** A page as the network sees it. */
 export interface Station {
@@ -11,6 +15,7 @@ export interface Station {
   readonly machine: number
   readonly isAlive: boolean
   readonly isFrozen: boolean
+  readonly announced: AnnouncedNodes
   /** Runs the function when the page can run: immediately, after a freeze ends, or never. */
   deliver(run: () => void): void
   /** Like `deliver`, for resolving a promise that a port returned. */
@@ -98,6 +103,7 @@ export class SimTransport implements Transport {
 
   setHello(hello: Uint8Array): void {
     this.hello = hello.slice()
+    this.station.announced.record(hello)
     if (this.#listener !== null) this.#network.helloChanged(this)
   }
 
@@ -186,8 +192,25 @@ export function cancelEvent(planned: { run: (() => void) | null }): null {
 
 // Decoding of traffic, for the checkers.
 
+/** Every node that a page has named in a HELLO, with its cluster. Compact frames cannot be read without them. */
+export class AnnouncedNodes {
+  readonly #clusters = new Map<NodeId, ClusterId>()
+
+  record(hello: Uint8Array): void {
+    const read = decodeHello(hello)
+    if (!read.ok || read.value.cluster === null) return
+    for (const { node } of read.value.hosted) this.#clusters.set(node, read.value.cluster)
+  }
+
+  addressesTo(receiver: AnnouncedNodes): readonly Address[] {
+    return [...this.#clusters].flatMap(([from, cluster]) => [...receiver.#clusters.keys()].map((to): Address => [cluster, from, to]))
+  }
+}
+
 /** The Raft messages in a frame. Empty for other kinds of frame. */
-export function messagesInFrame(bytes: Uint8Array): readonly Message[] {
-  const frame = decodeFrame(bytes)
+export function messagesInFrame(from: Station, to: Station, bytes: Uint8Array): readonly Message[] {
+  const plain = isCompactFrame(bytes) ? expandFrame(bytes, from.announced.addressesTo(to.announced)) : accept(bytes)
+  if (!plain.ok) throw new Error(`${from.name} sent a compact frame between nodes that no HELLO has named`)
+  const frame = decodeFrame(plain.value)
   return frame.ok ? frame.value.messages : []
 }

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/caret-frame.ts'
+import { compactFrame, expandFrame } from '../../shared/wire/compact-frame.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { isSecret, parseFragment } from '../../shared/wire/share-link.ts'
@@ -14,7 +15,20 @@ import { decodeLend, encodeLend } from '../../shared/wire/state-transfer.ts'
 import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
-import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, REPORT, SEEN, WATCH } from '../wire/samples.ts'
+import {
+  ADDRESS,
+  APPEND_WITH_IDS,
+  CHECKSUM,
+  CLUSTER,
+  EDITING,
+  FAULTS,
+  HELLO,
+  LEND,
+  MESSAGES,
+  REPORT,
+  SEEN,
+  WATCH,
+} from '../wire/samples.ts'
 import { mutate, type Prng } from './prng.ts'
 import { damaged, outcomeOf, type Fuzzed } from './formats.ts'
 import { INPUTS, FUZZ_TIMEOUT, rounds } from './rounds.ts'
@@ -149,6 +163,20 @@ const CHECKSUMS: Fuzzed<Parameters<typeof encodeChecksum>[0]> = {
   encode: encodeChecksum,
 }
 
+const COMPACT_FRAMES: Fuzzed<Frame> = {
+  ...FRAME,
+  name: 'compact frames',
+  seed: 14,
+  share: 0.05,
+  good: [APPEND_WITH_IDS, { ...APPEND_WITH_IDS, entries: [] }].map((message) => compactFrame(encodeFrame(CLUSTER, [message]), ADDRESS)),
+  decode: (bytes) => {
+    const plain = expandFrame(bytes, [ADDRESS])
+    return plain.ok ? FRAME.decode(plain.value) : plain
+  },
+  encode: (frame) => compactFrame(FRAME.encode(frame), ADDRESS),
+  refusals: ['malformed', 'bad-field'],
+}
+
 /** The contents of an entry, and below it plain MessagePack, on which all formats build. */
 const COMMAND: Fuzzed<unknown> = {
   name: 'commands',
@@ -185,6 +213,7 @@ describe('W1: decoder fuzzing', () => {
     FAULTS_OF_PRACTICE,
     CARETS,
     CHECKSUMS,
+    COMPACT_FRAMES,
     COMMAND,
     PLAIN,
   ] as readonly Fuzzed<unknown>[]

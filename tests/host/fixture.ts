@@ -7,7 +7,8 @@ import { Proposals } from '../../shared/host/proposals.ts'
 import type { Transition } from '../../shared/host/transition.ts'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Entry } from '../../shared/raft/types.ts'
-import { encodeFrame } from '../../shared/wire/envelope.ts'
+import { expandFrame, isCompactFrame, type Address } from '../../shared/wire/compact-frame.ts'
+import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { encodeHello } from '../../shared/wire/hello.ts'
 import type { Hello, HostedNode } from '../../shared/wire/hello.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
@@ -20,6 +21,7 @@ import { ROOMY } from '../support/settings.ts'
 
 export const CLUSTER = '0'.repeat(32)
 export const OTHER = '1'.repeat(32)
+const VOTERS = ['n1', 'n2', 'n3']
 const LEVELS = { min: 1, max: 1 }
 const SETTINGS = { ...ROOMY, logTail: 0 }
 const OK = { ok: true, value: null } as const
@@ -32,7 +34,7 @@ export function newcomer(node: NodeId): Replayed {
 
 /** The initial state of a node that is one of three voters. */
 export function voter(node: NodeId): Replayed {
-  const voters = ['n1', 'n2', 'n3'].map((id) => ({ node: id, machine: id, levels: LEVELS, votes: true }))
+  const voters = VOTERS.map((id) => ({ node: id, machine: id, levels: LEVELS, votes: true }))
   const first: Entry = { index: 1, term: 1, time: 0, body: { type: 'configuration', configuration: { voters, learners: [] } } }
   return createdWith(node, { term: 1, votedFor: 'n1', commitIndex: 1, entries: [first] })
 }
@@ -46,6 +48,14 @@ function createdWith(
   const read = replay([{ number: 1, bytes }])
   if (!read.ok) throw new Error('the creation record cannot be replayed')
   return read.value
+}
+
+/** The Raft messages in a frame between the three voters. Empty for other kinds of frame. */
+export function messagesOf(frame: Uint8Array): readonly Message[] {
+  const addresses = VOTERS.flatMap((from) => VOTERS.map((to): Address => [CLUSTER, from, to]))
+  const expanded = isCompactFrame(frame) ? expandFrame(frame, addresses) : null
+  const read = decodeFrame(expanded?.ok === true ? expanded.value : frame)
+  return read.ok ? read.value.messages : []
 }
 
 export class HostFixture {

@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import type { NodeId } from '../../shared/host/ports.ts'
 import type { Message } from '../../shared/raft/messages.ts'
-import { CLUSTER, first, JOURNAL, OTHER, HostFixture, voter } from './fixture.ts'
+import { compactFrame, isCompactFrame } from '../../shared/wire/compact-frame.ts'
+import { encodeFrame } from '../../shared/wire/envelope.ts'
+import { CLUSTER, first, JOURNAL, messagesOf, OTHER, HostFixture, voter } from './fixture.ts'
 
 const requestVote = (from: NodeId): Message => {
   return { type: 'RequestVote', from, to: 'n1', term: 9, preVote: false, reason: 'transfer', lastLogIndex: 9, lastLogTerm: 8 }
@@ -52,6 +54,47 @@ describe('K3: host message routing', () => {
     await fixture.receive('t2', requestVote('n2'), OTHER)
     expect(fixture.term).toBe(1)
     expect(fixture.host.traffic.counts).toMatchObject({ 'another cluster': 1 })
+  })
+})
+
+describe('W4: compact frames between hosts', () => {
+  const compact = (message: Message, cluster = CLUSTER): Uint8Array =>
+    compactFrame(encodeFrame(cluster, [message]), [cluster, message.from, message.to])
+
+  test.each([
+    [8, false],
+    [9, true],
+  ])('a reply to a tab with protocol %i is compact: %s', async (max, isCompact) => {
+    const fixture = new HostFixture('n1')
+    fixture.sendHello('t2', { cluster: CLUSTER, hosted: [first('n2')], protocol: { min: 3, max } })
+    await fixture.receive('t2', requestVote('n2'))
+    const replies = fixture.sent.filter((frame) => messagesOf(frame).length > 0)
+    expect(replies.map(isCompactFrame)).toEqual([isCompact])
+  })
+
+  test('messages for two nodes of one tab are sent in a plain frame, so that the loss of one node does not drop both', () => {
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'), first('n3'))
+    const messages = ['n2', 'n3'].map((to): Message => ({ type: 'TimeoutNow', from: 'n1', to, term: 1 }))
+    fixture.host.traffic.post(CLUSTER, messages)
+    expect(fixture.sent).toEqual([encodeFrame(CLUSTER, messages)])
+  })
+
+  test.each([
+    ['from the tab that hosts its sender', compact(requestVote('n2')), 9],
+    ['from a node that another tab hosts', compact(requestVote('n3')), 1],
+    ['from a node that the tab has not announced yet', compact(requestVote('n4')), 1],
+    ['for a node that never ran here', compact({ ...requestVote('n2'), to: 'n4' }), 1],
+    ['of another cluster', compact(requestVote('n2'), OTHER), 1],
+  ])('a compact frame is delivered only if its whole address fits: one %s', async (_, frame, term) => {
+    const fixture = new HostFixture('n1')
+    fixture.connect('t2', CLUSTER, first('n2'))
+    fixture.connect('t3', CLUSTER, first('n3'))
+    expect(isCompactFrame(frame)).toBe(true)
+    fixture.listener.message('t2', frame)
+    await fixture.pass(0)
+    expect(fixture.term).toBe(term)
+    expect(fixture.host.traffic.counts).toEqual(term === 9 ? {} : { 'frame bad-field': 1 })
   })
 })
 

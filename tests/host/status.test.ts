@@ -4,8 +4,8 @@ import { statusOf } from '../../shared/host/status.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { AppendEntries, AppendResult, Message } from '../../shared/raft/messages.ts'
 import type { NodeId, Term } from '../../shared/raft/types.ts'
-import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
-import { CLUSTER, first, HostFixture } from './fixture.ts'
+import { encodeFrame } from '../../shared/wire/envelope.ts'
+import { CLUSTER, first, HostFixture, messagesOf } from './fixture.ts'
 
 class ConnectedHost extends HostFixture {
   constructor(...nodes: readonly NodeId[]) {
@@ -20,10 +20,7 @@ class ConnectedHost extends HostFixture {
 
   /** The messages that the host sent to other tabs. */
   get messages(): readonly Message[] {
-    return this.sent.flatMap((frame) => {
-      const read = decodeFrame(frame)
-      return read.ok ? read.value.messages : []
-    })
+    return this.sent.flatMap((frame) => messagesOf(frame))
   }
 
   /** Makes n1 the leader of term 2, with its first entry in flight. */

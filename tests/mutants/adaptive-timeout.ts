@@ -154,6 +154,6 @@ export const PACE: readonly Mutant[] = [
   mutant(
     'a tab of an older protocol is sent messages that it cannot read',
     'ours',
-    routes('hello.protocol.max ?? PROTOCOL.min', 'hello.protocol.max === 0 ? 0 : PROTOCOL.max', 'readable'),
+    routes('hello.protocol.max ?? PROTOCOL.min', 'hello.protocol.max === 0 ? 0 : PROTOCOL.max', 'protocolOf'),
   ),
 ]

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/caret-frame.ts'
+import { compactFrame, expandFrame } from '../../shared/wire/compact-frame.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
@@ -10,7 +11,21 @@ import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/trace-frames.ts'
 import { decodeBorrow, decodeLend, encodeBorrow, encodeLend } from '../../shared/wire/state-transfer.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
-import { CHECKSUM, CLUSTER, EDITING, FAULTS, HELLO, LEND, MESSAGES, RECORDS, REPORT, SEEN, WATCH } from './samples.ts'
+import {
+  ADDRESS,
+  APPEND_WITH_IDS,
+  CHECKSUM,
+  CLUSTER,
+  EDITING,
+  FAULTS,
+  HELLO,
+  LEND,
+  MESSAGES,
+  RECORDS,
+  REPORT,
+  SEEN,
+  WATCH,
+} from './samples.ts'
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const unhex = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))
@@ -72,6 +87,7 @@ const GOLDEN_RECORDS: Readonly<Record<string, string>> = {
 }
 
 const GOLDEN_FRAME = '0001000102030405060708090a0b0c0d0e0f000000000d9800a161a16203c300cd012c0200000000079404a161a16203'
+const GOLDEN_COMPACT_FRAME = '000223eadf51848c0f4301289b02c103c10403050204cb40934a00000000009299010203cf000001a0c4506c06bf74315fc101d4d4d4d4d4d4d4d4d4d4d4d4d4d40100c402c10001c099010203cf000001a0c4506c07bf74315fc1050200c402c10002c096c10305c10405c102c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c305cc96'
 const GOLDEN_HELLO =
   '9e010101a5302e312e30c410000102030405060708090a0b0c0d0e0fa474616231a46d616368a470657273a95a6fc3ab20f09f909ac301019293a16102a26e3193a17801a26e32c2'
 const GOLDEN_REPORT = '019301c410000102030405060708090a0b0c0d0e0f9296a1610303a161050496a1780103c0cd012c04'
@@ -98,6 +114,12 @@ describe('golden encodings', () => {
     const messages = [MESSAGES['RequestVote by timeout']!, MESSAGES['TimeoutNow']!]
     expect(hex(encodeFrame(CLUSTER, messages))).toBe(GOLDEN_FRAME)
     expect(decodeFrame(unhex(GOLDEN_FRAME))).toEqual({ ok: true, value: { cluster: CLUSTER, messages, refused: [] } })
+  })
+
+  test('a compact frame with every escape matches its golden bytes', () => {
+    const plain = encodeFrame(CLUSTER, [APPEND_WITH_IDS])
+    expect(hex(compactFrame(plain, ADDRESS))).toBe(GOLDEN_COMPACT_FRAME)
+    expect(expandFrame(unhex(GOLDEN_COMPACT_FRAME), [ADDRESS])).toEqual({ ok: true, value: plain })
   })
 
   test('HELLO matches its golden bytes', () => {

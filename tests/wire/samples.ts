@@ -1,6 +1,7 @@
 /** An example of every format, small enough to read in hexadecimal. */
-import type { Message } from '../../shared/raft/messages.ts'
+import type { AppendEntries, Message } from '../../shared/raft/messages.ts'
 import type { Body, Entry, Member } from '../../shared/raft/types.ts'
+import type { Address } from '../../shared/wire/compact-frame.ts'
 import type { Hello } from '../../shared/wire/hello.ts'
 import type { RecordContent } from '../../shared/wire/journal-record.ts'
 import type { ChecksumFrame } from '../../shared/wire/checksum-frame.ts'
@@ -254,3 +255,25 @@ export const FAULTS: FaultsFrame = { cluster: CLUSTER, by: 'Ana', cut: ['tab2'],
 export const EDITING: EditingFrame = { cluster: CLUSTER, caret: { item: 'sess.7', at: 300 } }
 
 export const CHECKSUM: ChecksumFrame = { cluster: CLUSTER, index: 300, hash: Uint8Array.of(1, 2, 3, 4, 5, 6, 7, 8) }
+
+const [LEADER, FOLLOWER, THIRD] = ['a1'.repeat(16), 'b2'.repeat(16), 'c3'.repeat(16)]
+export const ADDRESS: Address = [CLUSTER, LEADER, FOLLOWER]
+
+/** A message with ids of the real length, a repeated session, and a payload that contains the escape byte of compact frames. */
+export const APPEND_WITH_IDS: AppendEntries = {
+  type: 'AppendEntries',
+  from: LEADER,
+  to: FOLLOWER,
+  term: 3,
+  prevLogIndex: 5,
+  prevLogTerm: 2,
+  entries: [1, 2].map((seq) => {
+    const header = { session: `t1_${'d4'.repeat(14)}`, seq, settled: 0 }
+    return entry(5 + seq, 3, { type: 'command', command: { header, bytes: Uint8Array.of(0xc1, seq) } })
+  }),
+  leaderCommit: 4,
+  sentAt: 1234.5,
+  matches: [LEADER, FOLLOWER, THIRD].map((node) => [node, 5]),
+  pace: 150,
+  quiet: false,
+}

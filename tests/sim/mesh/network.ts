@@ -81,7 +81,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     const leaving = (): void => {
       for (const one of this.channels) if (one.station === station) one.isMute = this.prng.chance(this.#profile().farewellLoss)
     }
-    const mesh = new ObservedMesh(options, (tab, message) => this.#reportSent(station, tab, message), leaving)
+    const mesh = new ObservedMesh(options, station, (tab, message) => this.#reportSent(station, tab, message), leaving)
     this.#meshes.push(mesh)
     return mesh
   }
@@ -216,13 +216,20 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
 /** A mesh that reports every outgoing message to the checkers. */
 class ObservedMesh extends Mesh {
+  readonly #station: Station
   readonly #onSend: (tab: TabId, message: Uint8Array) => void
   readonly #leaving: () => void
 
-  constructor(options: MeshOptions, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
+  constructor(options: MeshOptions, station: Station, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
     super(options)
+    this.#station = station
     this.#onSend = onSend
     this.#leaving = leaving
+  }
+
+  override setHello(hello: Uint8Array, canWait?: boolean): void {
+    this.#station.announced.record(hello)
+    super.setHello(hello, canWait)
   }
 
   override send(tab: TabId, message: Uint8Array): void {

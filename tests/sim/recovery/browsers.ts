@@ -272,7 +272,7 @@ export class Browsers implements PageOwner {
   }
 
   #sent(from: Station, to: Station, bytes: Uint8Array): void {
-    for (const message of messagesInFrame(bytes)) {
+    for (const message of messagesInFrame(from, to, bytes)) {
       this.#invariantsOf(message.from)?.sent(message)
       if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')
         this.simulation.trace(from.name, `-> ${to.name} ${message.type} of ${message.from} to ${message.to} t${message.term}`)
