@@ -3,10 +3,18 @@ import type { Clock, TabId } from '../../shared/host/ports.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 import { openChannel } from './webrtc-channel.ts'
+import type { EarlySocket } from '../../shared/adapters/early-socket.ts'
 import { connectSignaling } from '../../shared/adapters/signaling-client.ts'
 import { keyedMesh } from '../../shared/mesh/secure-mesh.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import { openLocalChannel } from './broadcast-channel.ts'
+
+declare global {
+  interface Window {
+    /** Set by `index.html` if the page was opened with a share link. */
+    flotillaSocket?: EarlySocket
+  }
+}
 
 export interface OpenMeshOptions {
   /** New for each page load (`newTab`). */
@@ -21,7 +29,10 @@ export interface OpenMeshOptions {
 }
 
 /** Calls `keyedMesh` with the browser's adapters. */
-export function openMesh({ tab, keys, clock, admits, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions): Mesh {
+export function openMesh(
+  { tab, keys, clock, admits, signalingUrl = defaultSignalingUrl() }: OpenMeshOptions,
+  earlySocket = takePageSocket(),
+): Mesh {
   const request = { room: keys.room, tab, token: createSecret(crypto.getRandomValues(new Uint8Array(16))) }
   return keyedMesh({
     tab,
@@ -30,8 +41,15 @@ export function openMesh({ tab, keys, clock, admits, signalingUrl = defaultSigna
     admits,
     openLocalChannel: 'BroadcastChannel' in globalThis ? (events) => openLocalChannel(keys.room, tab, events) : null,
     openChannel,
-    openSignaling: (events) => connectSignaling({ url: signalingUrl, request, clock }, events),
+    openSignaling: (events) => connectSignaling({ url: signalingUrl, request, clock, earlySocket }, events),
   })
+}
+
+/** Only the first mesh of a page gets the socket. */
+function takePageSocket(): EarlySocket | null {
+  const early = window.flotillaSocket ?? null
+  delete window.flotillaSocket
+  return early
 }
 
 /** The page's server may name another origin in a meta tag (`server/http/static-site.ts`). */

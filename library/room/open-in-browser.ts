@@ -1,6 +1,7 @@
 /** `openRoom` in a web page. */
 import ClockWorker from '../../client/tab/clock-worker.ts?worker&inline'
 import { pageSources, TabClock } from '../../shared/adapters/clock.ts'
+import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
 import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
@@ -17,10 +18,11 @@ let portsOfPage: Ports | null = null
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
-  const ports = (portsOfPage ??= portsOfBrowser(new TabClock(pageSources(() => new ClockWorker()))))
   // In a browser `server` can only be a URL: in-process signaling exists only in Node.
   const signalingUrl = serverOfPage(options.server as string | undefined)
-  const meshOptions = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given) }
+  const earlySocket = openEarlySocket(signalingUrl)
+  const ports = (portsOfPage ??= portsOfBrowser(new TabClock(pageSources(() => new ClockWorker()))))
+  const meshOptions = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket) }
   const place: RoomEnvironment = {
     ports,
     notes: notesOfPage,

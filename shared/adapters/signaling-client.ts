@@ -1,4 +1,4 @@
-/** The socket.io client for the signaling server; only this file uses socket.io-client. Everything that the server sends is validated. */
+/** The socket.io client for the signaling server. Everything that the server sends is validated. */
 import { io, type Socket } from 'socket.io-client'
 import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
@@ -23,6 +23,7 @@ import {
 import { retryDelay } from '../mesh/backoff.ts'
 import { isKeeper } from '../mesh/tab-id.ts'
 import type { OpenSignaling, SignalingClient, SignalingEvents } from '../mesh/types.ts'
+import { transportsAdopting, type EarlySocket } from './early-socket.ts'
 
 interface Options {
   readonly url: string
@@ -30,6 +31,7 @@ interface Options {
   readonly clock: Clock
   /** In Node: an `https.Agent`, which decides which certificates are trusted. */
   readonly agent?: object | undefined
+  readonly earlySocket?: EarlySocket | null
 }
 
 /** The client-side rate limit for signals. It is below the server's, so that signals are delayed instead of refused. */
@@ -52,11 +54,11 @@ export function signalingAt(url: string, clock: Clock, agent?: object): (request
   return (request) => (events) => connectSignaling({ url, request, clock, agent }, events)
 }
 
-export function connectSignaling({ url, request, clock, agent }: Options, events: SignalingEvents): SignalingClient {
+export function connectSignaling({ url, request, clock, agent, earlySocket = null }: Options, events: SignalingEvents): SignalingClient {
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
-    transports: [...TRANSPORTS],
+    transports: earlySocket === null ? [...TRANSPORTS] : transportsAdopting(earlySocket),
     // Joining with the CONNECT packet saves a round trip.
     auth: { join: request },
     tryAllTransports: true,

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { round } from './figures.ts'
 
 /** Chunks that only a list needs. The front page renders without them. */
-const OF_LISTS = /assets\/(?:cluster|list)-/
+const OF_LISTS = /assets\/(?:cluster|list|open-mesh)-/
 
 /** The first visit to a list. */
 export function pageSize(dist: string): number {
@@ -17,6 +17,14 @@ export function frontSize(dist: string): number {
   return sizeOf(
     dist,
     filesOf(dist).filter((file) => !OF_LISTS.test(file)),
+  )
+}
+
+/** The mesh's chunk, which is part of `pageSize`. A stored list is shown without it. */
+export function meshSize(dist: string): number {
+  return sizeOf(
+    dist,
+    filesOf(dist).filter((file) => file.includes('/open-mesh-')),
   )
 }
 

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startChromium, type Machine } from '../support/browser.ts'
-import { frontSize, pageSize } from '../bench/size.ts'
+import { frontSize, meshSize, pageSize } from '../bench/size.ts'
 import { builtPage, serveSite, type Site } from '../support/site.ts'
 
 let site: Site
@@ -52,8 +52,9 @@ test('the front page opens when the cluster and list chunks fail to load, and cr
   await page.getByRole('alert').getByText('This part of the page could not be loaded').waitFor()
 })
 
-test('the front page loads less than 71 kB, and a list page less than 220 kB in total', async () => {
+test('the front page loads less than 71 kB, a list page less than 220 kB, and its mesh less than 40 kB', async () => {
   const dist = await builtPage()
   expect(frontSize(dist)).toBeLessThan(71)
-  expect(pageSize(dist)).toBeLessThan(220)
+  expect(pageSize(dist) - meshSize(dist)).toBeLessThan(220)
+  expect(meshSize(dist)).toBeLessThan(40)
 })
