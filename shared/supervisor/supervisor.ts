@@ -57,6 +57,8 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly #registryWriter: RegistryWriter
   readonly #storageErrors = new StorageErrors(() => this.#changed())
   #hasLeft = false
+  /** The number of commands submitted since the last microtask. */
+  #batchSize = 0
   #hadStored = false
 
   private constructor(options: SupervisorOptions, identity: TabIdentity, setup: ReplicaSetup<R, M>, changed: () => void) {
@@ -164,9 +166,26 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     if (bytes.length > LIMITS.entryBytes) return null
     this.host.resting.use()
     const submitted = this.proposals.enqueue(bytes, this.#options.clock.wall())
-    this.host.propose()
-    this.#changed()
+    this.#proposeBatched()
     return submitted
+  }
+
+  /**
+   * Proposes a command at once, and those that follow before the next microtask together. That microtask is queued ahead of the node's
+   * step, so the step still gets all of them.
+   */
+  #proposeBatched(): void {
+    if (++this.#batchSize > 1) return
+    const propose = (): void => {
+      this.host.propose()
+      this.#changed()
+    }
+    void Promise.resolve().then(() => {
+      const hasMore = this.#batchSize > 1
+      this.#batchSize = 0
+      if (hasMore && !this.#hasLeft) propose()
+    })
+    propose()
   }
 
   suspended(): void {

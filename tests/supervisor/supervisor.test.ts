@@ -1,12 +1,30 @@
 /** A single tab on in-memory storage: which nodes it hosts, and how it reports storage failures. */
 import { describe, expect, test, vi } from 'vitest'
+import { entriesAppended, type Transition } from '../../shared/host/transition.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { NotStored } from '../../shared/supervisor/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from './machine.ts'
 import { OrphanFixture, voting } from './orphan-fixture.ts'
 
 const nameIn = (supervisor: ListClient): string => supervisor.replica.agreed.view().name
+
+test('commands submitted together are not proposed one by one, and are appended in one step', async () => {
+  const machine = await Machine.withList()
+  const appended: number[] = []
+  const transition = (step: Transition): void => void appended.push(entriesAppended(step).length)
+  const supervisor = await ListClient.open(machine.options('t1'), () => {}, { transition })
+  await machine.clock.pass(3_000)
+  appended.length = 0
+  const propose = vi.spyOn(supervisor.host, 'propose')
+  const results = Array.from({ length: 50 }, (_, n) => supervisor.submit(packCommand({ type: 'rename', name: `name ${n}` })))
+  expect(propose).toHaveBeenCalledTimes(1)
+  await machine.clock.pass(0)
+  await Promise.all(results)
+  expect(appended.filter((count) => count > 0)).toEqual([50])
+  expect(nameIn(supervisor)).toBe('name 49')
+})
 
 describe('K: finding the stored list', () => {
   test('a tab that reloads with an empty node adopts the node that holds the list', async () => {
