@@ -1,5 +1,5 @@
-/** The socket.io client for the signaling server. Everything that the server sends is validated. */
-import { io, type Socket } from 'socket.io-client'
+/** The socket.io client for the signaling server; only this file uses socket.io-client. Everything that the server sends is validated. */
+import { io, WebSocket as WebSocketTransport, XHR, type Socket } from 'socket.io-client'
 import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { take, type Bucket } from '../token-bucket.ts'
@@ -23,7 +23,7 @@ import {
 import { retryDelay } from '../mesh/backoff.ts'
 import { isKeeper } from '../mesh/tab-id.ts'
 import type { OpenSignaling, SignalingClient, SignalingEvents } from '../mesh/types.ts'
-import { transportsAdopting, type EarlySocket } from './early-socket.ts'
+import type { EarlySocket } from './early-socket.ts'
 
 interface Options {
   readonly url: string
@@ -77,6 +77,27 @@ export function connectSignaling({ url, request, clock, agent, earlySocket = nul
     keep: (request) => session.keep(request),
     close: () => session.close(),
   }
+}
+
+/** socket.io's WebSocket and polling transports. The first adopts `early` once, if it is still usable. */
+function transportsAdopting(early: EarlySocket): [typeof WebSocketTransport, typeof XHR] {
+  let isUsed = false
+  class AdoptingTransport extends WebSocketTransport {
+    override createSocket(...args: Parameters<WebSocketTransport['createSocket']>): unknown {
+      const { socket, received } = early
+      const isUsable = !isUsed && socket.readyState <= socket.OPEN && socket.url === new URL(args[0]).href
+      isUsed = true
+      if (!isUsable) return super.createSocket(...args)
+      // socket.io sets its handlers after this method returns. New messages arrive in later tasks, so the order is kept.
+      queueMicrotask(() => {
+        if (socket.readyState !== socket.OPEN) return
+        socket.onopen?.(new Event('open'))
+        for (const event of received) socket.onmessage?.(event)
+      })
+      return socket
+    }
+  }
+  return [AdoptingTransport, XHR]
 }
 
 class SignalingSession {
