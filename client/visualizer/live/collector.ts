@@ -87,6 +87,8 @@ export class TraceCollector {
     const looking = this.#watchId(peer)
     const last = this.#watches.get(peer.tab)
     if (cluster === null || (last?.looking === looking && now - last.at < RENEW_MS)) return
+    // The link may have gone down and up since the last tick. Reports that are in flight belong to the old watch, and may follow a gap.
+    if (last?.looking !== looking) this.timeline.markDisconnected(peer.tab)
     this.#watches.set(peer.tab, { at: now, looking })
     traffic.send(peer.tab, encodeWatch({ cluster, looking }))
   }
