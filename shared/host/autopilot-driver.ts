@@ -16,6 +16,11 @@ import type { Ticks } from './ticker.ts'
 const RETRY_MS: Millis = 1_000
 /** Leadership is handed over only after this long without edits, because edits wait during a transfer. */
 const QUIET_MS: Millis = 2_000
+/**
+ * A late leader stays for this long after an arrival. Newcomers would make its successor late too, and in a large room a new voter has no
+ * links to most tabs yet.
+ */
+const SETTLE_MS: Millis = 10_000
 
 export class AutopilotDriver {
   readonly #timerLag: TimerLag
@@ -65,7 +70,9 @@ export class AutopilotDriver {
       ...applied,
       editedBy,
     }
-    const next = handOver(node, applied.completing !== undefined ? preferNewestBuild(node, around) : around)
+    const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
+    const judged = isSettled ? around : withOwnLag(node, around, false)
+    const next = handOver(node, applied.completing !== undefined ? preferNewestBuild(node, judged) : judged)
     const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
     // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a restarted keeper.
     const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
@@ -94,7 +101,12 @@ function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotC
   const own = voters.find((voter) => voter.node === node.id)?.levels.max ?? Infinity
   const newest = Math.max(...voters.map(({ levels }) => levels.max))
   if (newest <= own) return around
-  return { ...around, level: newest, tabs: around.tabs.map((tab) => (tab.hosted.includes(node.id) ? { ...tab, late: true } : tab)) }
+  return { ...withOwnLag(node, around, true), level: newest }
+}
+
+/** Overrides whether the leader's own tab counts as late. */
+function withOwnLag(node: RaftNode, around: AutopilotContext, late: boolean): AutopilotContext {
+  return { ...around, tabs: around.tabs.map((tab) => (tab.hosted.includes(node.id) ? { ...tab, late } : tab)) }
 }
 
 /** The autopilot's view of this tab and of all connected tabs that host nodes of its cluster. */

@@ -19,11 +19,13 @@ const PROFILE = {
 }
 const CALM = { loss: 0, duplicate: 0, reorder: 0, spike: 0, delayMax: 2, handshake: [20, 60] as const }
 
-test('L11, L12: a leader with lagging timers transfers leadership, and no node does so twice in half a minute', async () => {
+test('L11, L12: a leader with lagging timers transfers leadership, but not while tabs arrive or twice in half a minute', async () => {
   let [handed, seen] = [0, 0]
   for (let seed = 1; seed <= SEEDS; seed++) {
     const { network, disk, settings } = scheduleOf(seed).profile
     const by: string[] = []
+    /** How long before each transfer the leader last admitted a member or was elected. */
+    const waits: number[] = []
     const { violation } = await runSeed({
       seed,
       faults: ARRIVALS,
@@ -35,11 +37,15 @@ test('L11, L12: a leader with lagging timers transfers leadership, and no node d
       },
       transition: (transition) => {
         if (transition.type !== 'stepped') return
-        if (transition.inputs.some(({ type }) => type === 'transfer')) by.push(transition.node)
+        const { role } = transition.after
+        if (role.name !== 'leader' || !transition.inputs.some(({ type }) => type === 'transfer')) return
+        by.push(transition.node)
+        waits.push(role.heartbeatDue - Math.max(...[...role.progress.values()].map(({ since }) => since)))
       },
     })
     expect(violation, `seed ${seed}`).toBeNull()
     expect(new Set(by).size, `seed ${seed}: ${by.join()}`).toBe(by.length)
+    expect(Math.min(...waits), `seed ${seed}`).toBeGreaterThan(9_000)
     if (by.length > 0) handed++
     seen += by.length
   }
