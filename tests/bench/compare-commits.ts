@@ -12,7 +12,13 @@ import { ROOT, measure } from './measure.ts'
 import type { Options, Part } from './options.ts'
 
 /** The benchmarks, and what they use besides the code that they measure. */
-const BENCHMARKS = ['tests/bench', 'tests/support/browser.ts', 'tests/support/kill.ts', 'scripts/sim-bundle.ts']
+const BENCHMARKS = [
+  'tests/bench',
+  'tests/support/browser.ts',
+  'tests/support/kill.ts',
+  'tests/support/plain-chromium.ts',
+  'scripts/sim-bundle.ts',
+]
 
 /** This commit's figure over the other's: the median round, the lowest and the highest. */
 export interface Ratio {

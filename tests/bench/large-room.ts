@@ -1,9 +1,11 @@
 /** 20 and 40 tabs in four browsers open one link: how long each waits for the list, and how soon all of them see an edit. */
 import type { Page } from 'playwright-core'
 import { startChromium } from '../support/browser.ts'
+import { startPlainChromium } from '../support/plain-chromium.ts'
 import { p50 } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { closeTabs, createList, leaderFirst, pause } from './tabs.ts'
+import { countTransfers } from './transfers.ts'
 
 declare global {
   interface Window {
@@ -23,21 +25,28 @@ const EDIT_EVERY_MS = 1_500
 const SEEN_WITHIN_MS = 20_000
 /** The leader removes a tab five seconds after its farewell. */
 const REMOVED_WITHIN_MS = 10_000
+/** Each tab stands for a device. Without this flag, the visible tabs would starve the hidden ones of the shared processor. */
+const EQUAL_PRIORITY = '--disable-renderer-backgrounding'
 
 type Arrival = 'in_turn' | 'at_once'
 
+/** `front`: one tab of each browser is visible, and the others are hidden and throttled. `all`: every tab draws. */
+export type Visible = 'front' | 'all'
+
 export async function classes(
   base: string,
+  visible: Visible = 'front',
   sizes: readonly number[] = SIZES,
   arrivals: readonly Arrival[] = ['in_turn', 'at_once'],
 ): Promise<Figures> {
   let all: Figures = {}
-  for (const size of sizes) for (const arrival of arrivals) all = { ...all, ...(await classOf(size, arrival, base)) }
+  for (const size of sizes) for (const arrival of arrivals) all = { ...all, ...(await classOf(size, arrival, visible, base)) }
   return all
 }
 
-async function classOf(size: number, arrival: Arrival, base: string): Promise<Figures> {
-  const machines = await Promise.all(Array.from({ length: MACHINES }, () => startChromium()))
+async function classOf(size: number, arrival: Arrival, visible: Visible, base: string): Promise<Figures> {
+  const start = () => (visible === 'front' ? startPlainChromium([EQUAL_PRIORITY]) : startChromium())
+  const machines = await Promise.all(Array.from({ length: MACHINES }, start))
   try {
     for (const { context } of machines) {
       await context.addInitScript('globalThis.__name = (named) => named')
@@ -46,15 +55,17 @@ async function classOf(size: number, arrival: Arrival, base: string): Promise<Fi
     const founder = await createList(machines[0]!.context, base)
     await founder.evaluate(() => window.flotilla.add('Welcome'))
     const firstTerm = await founder.evaluate(() => window.flotilla.status()!.term)
+    const transfersSoFar = await countTransfers(founder)
     const blank = Array.from({ length: size - 1 }, (_, k) => machines[(k + 1) % MACHINES]!.context.newPage())
     const newcomers = await Promise.all(blank)
     const waited = await (arrival === 'in_turn' ? inTurn(newcomers, founder.url()) : atOnce(newcomers, founder.url()))
     const pages = [founder, ...newcomers]
     const terms = await founder.evaluate(() => window.flotilla.status()!.term)
-    const edits = await measureEdits(pages)
+    const edits = await measureEdits(pages, await visibleOf(pages, visible === 'front' ? MACHINES : size))
     const termsAfter = await founder.evaluate(() => window.flotilla.status()!.term)
+    const transfers = await transfersSoFar()
     const afterLeaving = await leave(pages)
-    const name = `class_${size}_${arrival}`
+    const name = `class_${size}_${arrival}${visible === 'all' ? '_all_visible' : ''}`
     return {
       [`${name}_there_ms_p50`]: Math.round(p50(waited)),
       [`${name}_there_ms_max`]: Math.round(Math.max(...waited)),
@@ -65,6 +76,7 @@ async function classOf(size: number, arrival: Arrival, base: string): Promise<Fi
       [`${name}_seen_ms_max`]: Math.round(Math.max(...edits.seen)),
       [`${name}_elections`]: terms - firstTerm,
       [`${name}_elections_later`]: termsAfter - terms,
+      [`${name}_transfers`]: transfers,
       [`${name}_elections_leaving`]: afterLeaving - termsAfter,
     }
   } finally {
@@ -91,10 +103,13 @@ function recordTimes(): void {
   }, 100)
 }
 
-/** Each tab opens the link once the previous one has the list. */
+/** Each tab comes to the front and opens the link once the previous one has the list. */
 async function inTurn(pages: readonly Page[], url: string): Promise<readonly number[]> {
   const waited: number[] = []
-  for (const page of pages) waited.push(await untilListShown(page, url))
+  for (const page of pages) {
+    await page.bringToFront()
+    waited.push(await untilListShown(page, url))
+  }
   return waited
 }
 
@@ -112,16 +127,24 @@ async function untilListShown(page: Page, url: string): Promise<number> {
   return Math.min(Math.max(there, committed), LATEST_MS)
 }
 
+/** Returns the visible pages. Throws unless there are `count`, because the figures would then measure something else. */
+async function visibleOf(pages: readonly Page[], count: number): Promise<readonly Page[]> {
+  const states = await Promise.all(pages.map((page) => page.evaluate(() => document.visibilityState)))
+  const visible = pages.filter((_, k) => states[k] === 'visible')
+  if (visible.length !== count) throw new Error(`${visible.length} tabs are visible instead of ${count}`)
+  return visible
+}
+
 interface Edits {
   readonly agreed: readonly number[]
   readonly seen: readonly number[]
 }
 
-/** Edits of different tabs, one after the other. `seen`: until the last tab has applied it. */
-async function measureEdits(pages: readonly Page[]): Promise<Edits> {
+/** The `editors` edit one after the other. `seen`: until the last of all `pages` has applied the edit. */
+async function measureEdits(pages: readonly Page[], editors: readonly Page[]): Promise<Edits> {
   const made: { id: string; start: number; took: number }[] = []
   for (let k = 0; k < EDITS; k++) {
-    const page = pages[(k * 7 + 3) % pages.length]!
+    const page = editors[(k * 7 + 3) % editors.length]!
     const edit = page.evaluate(
       async ({ text, within }) => {
         const before = performance.now()

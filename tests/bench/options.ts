@@ -42,6 +42,8 @@ export interface Options {
   readonly samples: number
   /** `latency` also reports the steps of each opening. */
   readonly timeline: boolean
+  /** `class` keeps every tab visible. */
+  readonly allVisible: boolean
   /** The commit with which this one is compared. */
   readonly beside: string | null
   /** How often `--beside` measures each of the two commits. */
@@ -61,6 +63,7 @@ export function readOptions(args: readonly string[]): Options {
       case: { type: 'string' },
       samples: { type: 'string', default: '3' },
       timeline: { type: 'boolean', default: false },
+      'all-visible': { type: 'boolean', default: false },
       beside: { type: 'string' },
       rounds: { type: 'string', default: '3' },
     },
@@ -75,19 +78,22 @@ export function readOptions(args: readonly string[]): Options {
     cases: selected('--case', values.case, LATENCY_CASES),
     samples: countOf('--samples', samples),
     timeline,
+    allVisible: values['all-visible'],
     beside: beside ?? null,
     rounds: countOf('--rounds', rounds),
   }
 }
 
 /** The arguments with which another process measures `part` with the same options. */
-export function argsFor(part: Part, { closings, entries, roundTrip, cases, samples, timeline }: Options): readonly string[] {
+export function argsFor(part: Part, { closings, entries, roundTrip, cases, samples, timeline, allVisible }: Options): readonly string[] {
   const values = { only: part, closings, entries, 'round-trip': roundTrip, case: cases.join(','), samples }
-  return [...Object.entries(values).map(([name, value]) => `--${name}=${value}`), ...(timeline ? ['--timeline'] : [])]
+  const flags = [...(timeline ? ['--timeline'] : []), ...(allVisible ? ['--all-visible'] : [])]
+  return [...Object.entries(values).map(([name, value]) => `--${name}=${value}`), ...flags]
 }
 
-/** The tables need all of `latency` at the default round trip, so a run with other options is not stored. */
-export function isStored(part: Part, { roundTrip, cases, samples, timeline }: Options): boolean {
+/** The tables need all of `latency` at the default round trip and `class` with hidden tabs, so a run with other options is not stored. */
+export function isStored(part: Part, { roundTrip, cases, samples, timeline, allVisible }: Options): boolean {
+  if (part === 'class') return !allVisible
   const defaults = readOptions([])
   const isDefault = roundTrip === defaults.roundTrip && cases.length === defaults.cases.length && samples >= defaults.samples && !timeline
   return part !== 'latency' || isDefault

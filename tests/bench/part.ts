@@ -44,7 +44,10 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { threeMachines } = await import('./three-machines.ts')
     return served((base) => threeMachines(base, options))
   },
-  class: async () => served((await import('./large-room.ts')).classes),
+  async class({ allVisible }) {
+    const { classes } = await import('./large-room.ts')
+    return served((base) => classes(base, allVisible ? 'all' : 'front'))
+  },
   rest: async () => served((await import('./idle.ts')).rest),
   signaling: async () => (await import('./signaling.ts')).signaling(),
   keeper: async () => (await import('./keeper.ts')).keeper(),

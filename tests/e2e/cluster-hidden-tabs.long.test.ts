@@ -5,7 +5,7 @@ import { serveSite } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
-const environment = new TestEnvironment(serveSite, startPlainChromium)
+const environment = new TestEnvironment(serveSite, () => startPlainChromium())
 afterAll(() => environment.close())
 
 describe('hidden tabs', () => {

@@ -11,9 +11,9 @@ import { join } from 'node:path'
 import { chromium, type Page } from 'playwright-core'
 import { CHROMIUM_ARGS, findChromium, type Machine } from './browser.ts'
 
-export async function startPlainChromium(): Promise<Machine> {
+export async function startPlainChromium(flags: readonly string[] = []): Promise<Machine> {
   const profile = await mkdtemp(join(tmpdir(), 'flotilla-plain-'))
-  const args = ['--headless=new', ...CHROMIUM_ARGS, `--user-data-dir=${profile}`, '--remote-debugging-port=0', 'about:blank']
+  const args = ['--headless=new', ...CHROMIUM_ARGS, ...flags, `--user-data-dir=${profile}`, '--remote-debugging-port=0', 'about:blank']
   const child = spawn(findChromium()!, args, { stdio: 'ignore' })
   const browser = await chromium.connectOverCDP(await addressOf(profile), { noDefaults: true })
   const close = async (): Promise<void> => {
