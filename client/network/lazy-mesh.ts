@@ -96,6 +96,9 @@ export class LazyMesh implements Transport {
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
     this.#mesh?.send(tab, message, mayBeLost)
   }
+  sendEarly(message: Uint8Array): TabId | null {
+    return this.#mesh?.sendEarly(message) ?? null
+  }
   refuse(tab: TabId, reason: string): void {
     this.#mesh?.refuse(tab, reason)
   }

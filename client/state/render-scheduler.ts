@@ -41,7 +41,7 @@ export class RenderScheduler {
   #pauseUntil: Millis = -Infinity
   #electingSince: Millis | null = null
 
-  /** `work` returns null while no list is open. */
+  /** `work` returns null while there is no list yet. Rendering then never pauses, so that an arriving list is shown at once. */
   constructor(frames: Frames, publish: () => void, work: () => Work | null) {
     this.#frames = frames
     this.#publish = publish
@@ -69,7 +69,8 @@ export class RenderScheduler {
     // The DOM is updated after this call returns, so measure the render's duration in a timer.
     this.#frames.later(0, () => {
       const now = this.#frames.now()
-      const maxPause = Math.max(PAUSE_MAX_MS, (this.#work()?.tabs ?? 0) * PAUSE_MAX_PER_TAB_MS)
+      const work = this.#work()
+      const maxPause = work === null ? 0 : Math.max(PAUSE_MAX_MS, work.tabs * PAUSE_MAX_PER_TAB_MS)
       this.#pauseUntil = now + Math.min(PAUSE_FACTOR * (now - before), maxPause)
     })
   }

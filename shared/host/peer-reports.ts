@@ -54,10 +54,11 @@ export class Reports {
     this.#sent.delete(tab)
   }
 
-  /** Sends the next report to this tab even if nothing changed, because the tab has not received one yet. */
+  /** Reports to a tab that has not received a report yet. In a small room that happens at once, because a newcomer waits for it. */
   resendTo(tab: TabId): void {
     this.#sent.delete(tab)
-    this.schedule()
+    if (this.#isLarge) this.schedule()
+    else this.#broadcast()
   }
 
   /** Whether this tab reports to its peers that it has a leader. */

@@ -7,7 +7,7 @@ import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'
 import type { Person } from '../supervisor/ports.ts'
 import { configurationOf } from '../raft/node.ts'
-import { isMember, isQuorum, membersOf } from '../raft/quorum.ts'
+import { isMember, isQuorum, isVoter, membersOf } from '../raft/quorum.ts'
 import { matchesOf } from '../raft/replication.ts'
 import type { Index, Member, Millis } from '../raft/types.ts'
 import type { Caret } from '../wire/caret-frame.ts'
@@ -154,9 +154,9 @@ export function isMain({ host }: Hosting, node: NodeId): boolean {
   return host.main?.id === node
 }
 
-/** True if this tab has a copy and knows no leader now. */
+/** True if this tab has a vote and knows no leader now. */
 export function isElecting({ host }: Hosting): boolean {
-  return host.main !== null && !hasKnownLeader(host.main)
+  return !hasKnownLeader(host.main) && host.hosted.some((node) => isVoter(configurationOf(node), node.id))
 }
 
 /** True if the cluster is idle because the list is not in use. */

@@ -117,7 +117,7 @@ export class PeerLink {
   }
 
   get dueAt(): Millis {
-    const helloAt = this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
+    const helloAt = this.isUp && this.#isHelloPending && this.#helloPause > 0 ? this.#helloSentAt + this.#helloPause : Infinity
     return this.#liveness === null ? Infinity : Math.min(dueAt(this.#liveness, this.#silence), helloAt)
   }
 
@@ -177,6 +177,12 @@ export class PeerLink {
     this.#bulk.push(message)
     this.#bulkBytes += message.byteLength
     return this.#pump()
+  }
+
+  /** Sends a small message during the handshake. The `answer` ahead of it brings the peer's end up a round trip early. */
+  sendEarly(message: Uint8Array): void {
+    this.#sendFrame({ type: 'answer', hello: this.#owner.hello() })
+    this.#sendFrame({ type: 'whole', message })
   }
 
   /** Sends a relay frame. Returns false if it would delay this tab's own messages, or if it was not sent. */

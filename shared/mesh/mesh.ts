@@ -134,6 +134,15 @@ export class Mesh implements Transport {
     return link.send(message, mayBeLost)
   }
 
+  /** Picks a keeper, which is half as far, or else the tab that has been in a small room longest (N18). */
+  sendEarly(message: Uint8Array): TabId | null {
+    const tabs = [...this.#peers.keys()].filter((tab) => this.#isSignalingUp && this.#options.isProven(tab))
+    const tab = tabs.find(isKeeper) ?? tabs.find((one) => !this.#topology.isSparse(one))
+    if (tab === undefined) return null
+    this.#peers.get(tab)!.sendEarly(message)
+    return tab
+  }
+
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
     sendFarewells(this.#peers, frames)
     this.#end()

@@ -40,6 +40,8 @@ export class MeshPeer {
   #isClosed = false
   /** A random number from 0 to 1 that staggers when the peers in a large room seek a relay. */
   #jitter: number | null = null
+  /** The message of `sendEarly`, until a link is up. */
+  #earlyMessage: Uint8Array | null = null
 
   constructor(tab: TabId, owner: MeshPeerOwner) {
     this.tab = tab
@@ -72,6 +74,7 @@ export class MeshPeer {
       extraDelay: () => (involvesKeeper || owner.topology.wants(tab) ? 0 : owner.topology.extraTimeoutFor(tab)),
       seek: () => owner.relays().seek(tab),
       relay: (fragment) => owner.relays().send(tab, fragment),
+      burst: (fragment) => this.#isEarly && owner.relays().burst(tab, fragment),
       dropPath: () => owner.relays().dropPath(tab),
     })
   }
@@ -100,7 +103,7 @@ export class MeshPeer {
   }
 
   get path(): PeerPath {
-    const isRelayed = this.direct === null && !this.#involvesKeeper && this.#owner.topology.wants(this.tab)
+    const isRelayed = this.direct === null && !this.#involvesKeeper && !this.#isEarly && this.#owner.topology.wants(this.tab)
     return (isRelayed ? this.#owner.relays().pathTo(this.tab) : null) ?? 'straight'
   }
 
@@ -131,6 +134,15 @@ export class MeshPeer {
   tick(now: Millis, isLate: boolean): void {
     this.#direct.tick(now, isLate)
     if (now >= this.#relayFrom) this.#relayed.tick(now, isLate)
+  }
+
+  /** Opens the relayed connection at once, and sends the message behind its handshake. */
+  sendEarly(message: Uint8Array): void {
+    if (this.link !== null) return this.link.send(message)
+    this.#earlyMessage = message
+    this.#owner.relays().allowServer(this.tab)
+    this.#relayed.begin()
+    this.#relayed.link!.sendEarly(message)
   }
 
   /** Enters or leaves idle mode on both links. */
@@ -192,6 +204,12 @@ export class MeshPeer {
     return missing.since + (missing.isAgain || this.#involvesKeeper ? 0 : this.#relayDelay)
   }
 
+  /** True while the first direct link is not overdue. A relayed connection then comes from `sendEarly`, and indicates no problem. */
+  get #isEarly(): boolean {
+    const { missing } = this.#direct
+    return missing?.isAgain === false && this.#owner.now() < missing.since + Math.min(RELAY_AFTER, this.#relayDelay)
+  }
+
   get #relayDelay(): Millis {
     if (!this.#owner.isSignalingUp()) return OFFLINE_RELAY_AFTER + Math.max(0, this.#owner.topology.others - FEW) * OFFLINE_DELAY_PER_PEER
     if (!this.#owner.topology.isSparse(this.tab)) return RELAY_AFTER
@@ -248,6 +266,11 @@ export class MeshPeer {
   }
 
   #emit(event: MeshPeerEvent): void {
+    if (event.type === 'up') {
+      // If the direct link came up first, the early message or its reply was dropped with the relayed connection.
+      if (this.#earlyMessage !== null) this.direct?.send(this.#earlyMessage)
+      this.#earlyMessage = null
+    }
     this.#owner.emit(this.tab, event)
   }
 }

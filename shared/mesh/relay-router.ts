@@ -96,6 +96,16 @@ export class RelayRouter {
     return true
   }
 
+  /** See `ServerRelay.burst`. */
+  burst(tab: TabId, fragment: Uint8Array): boolean {
+    return this.pathTo(tab) === 'server' && this.#server.burst(tab, fragment)
+  }
+
+  /** Skips the searches for a relay peer that normally precede the use of the server. */
+  allowServer(tab: TabId): void {
+    this.#searches.set(tab, SEARCHES_BEFORE_SERVER_SPARSE)
+  }
+
   /** Drops the current path to a tab that does not answer on it. */
   dropPath(tab: TabId): void {
     this.#localTabs.delete(tab)
@@ -114,7 +124,7 @@ export class RelayRouter {
     const frames = framesIn(signal)
     if (frames === null) return false
     // The peer has already searched for a relay peer unsuccessfully, so reply through the server at once.
-    this.#searches.set(from, SEARCHES_BEFORE_SERVER_SPARSE)
+    this.allowServer(from)
     for (const frame of frames) this.#owner.arrived(from, frame)
     return true
   }

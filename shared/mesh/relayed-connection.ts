@@ -114,6 +114,8 @@ export interface RelayChannelOwner {
   readonly isInServer: boolean
   /** Relays a fragment. Returns false if it was not sent. */
   relay(fragment: Uint8Array): boolean
+  /** Relays a fragment outside the rate limit. Returns false if no burst is allowed now. */
+  burst(fragment: Uint8Array): boolean
 }
 
 /** A fragment and its header must fit into one relay frame or one signal. */
@@ -166,6 +168,7 @@ export class RelayChannel implements Channel {
   }
 
   send(frame: Uint8Array): boolean {
+    if (this.#owner.isSlow() && this.#owner.burst(frame)) return true
     const level = this.buffered() + frame.byteLength
     if (level > QUEUE_BYTES || !this.#owner.relay(frame)) return false
     this.#level = level

@@ -6,6 +6,7 @@
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { keeperSignalCost } from '../signaling.ts'
+import { take, type Bucket } from '../token-bucket.ts'
 import { ENCRYPTION_OVERHEAD } from './encryption.ts'
 
 const VERSION = 3
@@ -20,6 +21,10 @@ const BURST: Millis = 500
 const BYTES_PER_SECOND = 64 * 1024
 /** The queue limit per tab. More data would be stale before it was sent. */
 const QUEUE_BYTES = 48 * 1024
+/** Signals for the logs that newcomers fetch: over 1 MiB, and well within the burst that every server accepts. */
+const LOG_BURST = { burst: 96, perSecond: 1 } as const
+/** A smaller frame is not worth a signal of the burst. */
+const BURST_FRAME_MIN = 1024
 
 interface ServerRelayOwner {
   now(): Millis
@@ -35,6 +40,7 @@ export class ServerRelay {
   readonly #owner: ServerRelayOwner
   readonly #queues = new Map<TabId, Uint8Array[]>()
   #nextAt: Millis = -Infinity
+  #burstTokens: Bucket | undefined
 
   constructor(owner: ServerRelayOwner) {
     this.#owner = owner
@@ -52,6 +58,16 @@ export class ServerRelay {
     this.#queues.set(to, [...queue, frame.slice()])
     // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task share it.
     if (bytes > SIGNAL_BYTES || this.#owner.involvesKeeper(to)) this.tick()
+    return true
+  }
+
+  /** Sends a large frame at once, after those queued for the tab. Returns false if it is small, or if the burst is used up. */
+  burst(to: TabId, frame: Uint8Array): boolean {
+    const left = frame.byteLength < BURST_FRAME_MIN ? null : take(this.#burstTokens, LOG_BURST, this.#owner.now())
+    if (left === null) return false
+    this.#burstTokens = left
+    this.flush(to)
+    this.#owner.signal(to, packFrames([frame]))
     return true
   }
 

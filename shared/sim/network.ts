@@ -100,6 +100,11 @@ export class Network implements Medium, SimulationNetwork {
   send(from: SimTransport, tab: TabId, message: Uint8Array): void {
     const lane = from.outgoing.get(tab)
     if (lane === undefined || !from.incoming.get(tab)!.isUp) return
+    // As in the real mesh, a tab whose end is up has answered the peer's HELLO before it sends a message.
+    if (lane.greeting !== null) {
+      cancelEvent(lane.greeting)
+      this.#greet(lane)
+    }
     this.#simulation.activity++
     this.#sent(from.station, lane.to.station, message)
     const { loss, reorder, duplicate } = this.#profile()

@@ -4,9 +4,11 @@ import type { OpenedNode, NodeIdentity } from '../host/node-start.ts'
 import type { Disk, MachineId, NodeId, Result, SaveError } from '../host/ports.ts'
 import type { HostedReplica } from '../host/hosted-replica.ts'
 import { hashOf } from '../raft/hash.ts'
+import { BEGINNING } from '../raft/log.ts'
 import type { Entry, Member } from '../raft/types.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import { rewrite } from '../wire/journal-rewrite.ts'
+import type { CommittedLog } from '../wire/log-transfer.ts'
 import { nodeLock, type HeldLocks } from './held-locks.ts'
 import type { SupervisorOptions } from './options.ts'
 
@@ -63,19 +65,29 @@ export async function storeFirstNode(
   }
 }
 
-/** Creates and registers a node that will join an existing cluster. */
+/** Creates and registers a node that will join an existing cluster. `log`: what a peer has committed, or null to start empty (I10). */
 export async function createJoiningNode(
   options: SupervisorOptions,
   held: HeldLocks,
   machine: MachineId,
   cluster: ClusterId,
+  log: CommittedLog | null,
 ): Promise<Result<OpenedNode, SaveError>> {
   const { disk, locks, registry, room, randomId, clock, epoch } = options
   const node = randomId()
   if (locks !== null && !(await held.take(nodeLock(node), 0))) throw new Error('could not take the lock of a new node')
-  const created = await createEmptyNode(disk, { node, machine, cluster, nonce: randomId(), at: clock.wall() })
+  const identity = { node, machine, cluster, nonce: randomId(), at: clock.wall() }
+  const created = await (log === null ? createEmptyNode(disk, identity) : createNodeFrom(disk, identity, log))
   if (!created.ok) return created
   const place = epoch === undefined ? {} : { cluster, epoch }
-  if (locks !== null) await registry.putNode({ node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false, ...place })
+  const { term: lastTerm, commitIndex: lastIndex } = created.value.saved
+  if (locks !== null) await registry.putNode({ node, room, lastTerm, lastIndex, incarnation: 1, retired: false, ...place })
   return created
+}
+
+function createNodeFrom(disk: Disk, identity: NodeIdentity, { snapshot, entries }: CommittedLog): Promise<Result<OpenedNode, SaveError>> {
+  const { index: commitIndex, term } = entries.at(-1) ?? snapshot ?? BEGINNING
+  const compaction = snapshot && { snapshot, base: snapshot }
+  const initial = { term, votedFor: null, commitIndex, compaction, entries }
+  return store(disk, identity.node, rewrite({ ...identity, createdAt: identity.at, incarnation: 1, ...initial }, 1))
 }

@@ -234,10 +234,15 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   /** Creates a node if a connected tab has this list and nothing of it is stored here. The leader admits the node as a learner. */
   async #join(): Promise<void> {
     const { cluster } = this.host
-    if (cluster === null || this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
+    if (this.#isAdopting || this.#phase.at !== 'looking' || this.host.main !== null) return
+    // The request can leave before any peer has named the cluster.
+    const fetched = this.host.logFetcher.fetch()
+    if (cluster === null) return
     this.#setPhase({ at: 'here' })
     try {
-      const created = await createJoiningNode(this.#options, this.#held, this.host.options.machine, cluster)
+      const log = await fetched
+      if (this.#hasLeft) return
+      const created = await createJoiningNode(this.#options, this.#held, this.host.options.machine, cluster, log)
       if (created.ok) this.#hostNode(created.value)
       else this.#setPhase({ at: 'stopped', why: { why: 'storage', error: created.error } })
     } catch (error) {

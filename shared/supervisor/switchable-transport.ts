@@ -64,6 +64,10 @@ export class SwitchableTransport implements Transport {
     this.#transport.vote?.(votes)
   }
 
+  sendEarly(message: Uint8Array): TabId | null {
+    return this.#transport.sendEarly?.(message) ?? null
+  }
+
   close(): void {
     this.#transport.close()
   }

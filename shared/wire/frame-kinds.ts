@@ -5,7 +5,19 @@ import { pack } from './msgpack.ts'
 import { reject, type Result, type WireError } from './result.ts'
 
 /** A kind is sent as its position here. Only add at the end. */
-export const FRAME_KINDS = ['messages', 'report', 'borrow', 'lend', 'watch', 'seen', 'faults', 'editing', 'checksum'] as const
+export const FRAME_KINDS = [
+  'messages',
+  'report',
+  'borrow',
+  'lend',
+  'watch',
+  'seen',
+  'faults',
+  'editing',
+  'checksum',
+  'log request',
+  'log',
+] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 
 interface Framed<T> {

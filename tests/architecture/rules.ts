@@ -35,7 +35,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/keeper': { ours: [...UP_TO_SUPERVISOR, 'shared/signaling.ts'], packages: [] },
   'shared/list-client': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list'], packages: [] },
   'shared/room': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery'], packages: [] },
-  'shared/mesh': { ours: ['shared/host/ports.ts', 'shared/wire', 'shared/limits.ts', 'shared/signaling.ts'], packages: ['@noble/ciphers'] },
+  'shared/mesh': {
+    ours: ['shared/host/ports.ts', 'shared/wire', 'shared/limits.ts', 'shared/signaling.ts', 'shared/token-bucket.ts'],
+    packages: ['@noble/ciphers'],
+  },
   'shared/adapters': {
     ours: [...UP_TO_SUPERVISOR, 'shared/mesh', 'shared/signaling.ts', 'shared/token-bucket.ts'],
     packages: ['socket.io-client'],

@@ -134,8 +134,12 @@ describe('ListClient after forcing a new cluster', () => {
     // Cut before the laptop's farewell, which would let the phone lead.
     fixture.laptop.net.get('a')!.cut(['b', 'c'])
     laptop.leave()
+    // A tab that still has a leader would send the newcomer its log.
+    await fixture.until(() => phone.status.leader === null)
+    fixture.laptop.net.get('b')!.cut(['c'])
     const tablet = await fixture.tab(new Machine(), 'c')
     expect(tablet.canForceNewCluster).toBe(false)
+    fixture.laptop.net.get('b')!.heal()
     await fixture.until(() => tablet.canForceNewCluster)
     expect(await tablet.forceNewCluster()).toBe(true)
     await fixture.until(() => texts(tablet).join() === 'milk')

@@ -180,11 +180,7 @@ const LOCKS: readonly Mutant[] = [
   mutant(
     'a new node replaces one that is damaged',
     'ours',
-    client(
-      "this.#phase.at !== 'looking' || this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
-      "this.host.main !== null) return\n    this.#setPhase({ at: 'here' })",
-      '#join',
-    ),
+    client("this.#phase.at !== 'looking' || this.host.main !== null) return", 'this.host.main !== null) return', '#join'),
   ),
   mutant(
     'a sleep is not noticed',

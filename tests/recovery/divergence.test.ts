@@ -106,7 +106,7 @@ describe('term skipping by a sole voter', () => {
     await fixture.submit(laptop, add('milk'))
     if (isShared) {
       const guest = await fixture.tab(fixture.phone, 'b', () => {}, {}, null)
-      await fixture.until(() => texts(guest).length === 1)
+      await fixture.until(() => texts(guest).length === 1 && guest.status.leader !== null)
       guest.leave()
     }
     const { term } = laptop.status

@@ -7,7 +7,7 @@ import { MemoryClock } from '../support/memory-clock.ts'
 const FRAME = 16
 
 /** A scheduler whose renders each take `cost` ms of simulated time. */
-function setUp({ cost = 0, isHidden = false } = {}) {
+function setUp({ cost = 0, isHidden = false, hasList = true } = {}) {
   const clock = new MemoryClock()
   const renders: number[] = []
   const state = { isElecting: false, tabs: 3 }
@@ -25,7 +25,7 @@ function setUp({ cost = 0, isHidden = false } = {}) {
       renders.push(now())
       spent += cost
     },
-    () => state,
+    () => (hasList ? state : null),
   )
   /** Requests a render every millisecond for `ms`. */
   const changeContinuously = async (ms: number): Promise<void> => {
@@ -39,6 +39,12 @@ function setUp({ cost = 0, isHidden = false } = {}) {
 }
 
 describe('RenderScheduler', () => {
+  test('does not pause after a slow render while there is no list yet', async () => {
+    const { drawn: renders, pour: changeContinuously } = setUp({ cost: 30, hasList: false })
+    await changeContinuously(3 * FRAME)
+    expect(renders.length).toBeGreaterThan(1)
+  })
+
   test('renders once per animation frame under continuous changes', async () => {
     const { drawn: renders, pour: changeContinuously } = setUp()
     await changeContinuously(10 * FRAME)

@@ -9,6 +9,7 @@ import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/trace-frames.ts'
+import { decodeLogChunk, encodeLogChunk, encodeLogRequest, packLog } from '../../shared/wire/log-transfer.ts'
 import { decodeBorrow, decodeLend, encodeBorrow, encodeLend } from '../../shared/wire/state-transfer.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
 import {
@@ -87,7 +88,8 @@ const GOLDEN_RECORDS: Readonly<Record<string, string>> = {
 }
 
 const GOLDEN_FRAME = '0001000102030405060708090a0b0c0d0e0f000000000d9800a161a16203c300cd012c0200000000079404a161a16203'
-const GOLDEN_COMPACT_FRAME = '000223eadf51848c0f4301289b02c103c10403050204cb40934a00000000009299010203cf000001a0c4506c06bf74315fc101d4d4d4d4d4d4d4d4d4d4d4d4d4d40100c402c10001c099010203cf000001a0c4506c07bf74315fc1050200c402c10002c096c10305c10405c102c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c305cc96'
+const GOLDEN_COMPACT_FRAME =
+  '000223eadf51848c0f4301289b02c103c10403050204cb40934a00000000009299010203cf000001a0c4506c06bf74315fc101d4d4d4d4d4d4d4d4d4d4d4d4d4d40100c402c10001c099010203cf000001a0c4506c07bf74315fc1050200c402c10002c096c10305c10405c102c3c3c3c3c3c3c3c3c3c3c3c3c3c3c3c305cc96'
 const GOLDEN_HELLO =
   '9e010101a5302e312e30c410000102030405060708090a0b0c0d0e0fa474616231a46d616368a470657273a95a6fc3ab20f09f909ac301019293a16102a26e3193a17801a26e32c2'
 const GOLDEN_REPORT = '019301c410000102030405060708090a0b0c0d0e0f9296a1610303a161050496a1780103c0cd012c04'
@@ -138,6 +140,14 @@ describe('golden encodings', () => {
     expect(decodeBorrow(unhex(GOLDEN_BORROW))).toEqual({ ok: true, value: borrow })
     expect(hex(encodeLend(LEND))).toBe(GOLDEN_LEND)
     expect(decodeLend(unhex(GOLDEN_LEND))).toEqual({ ok: true, value: LEND })
+  })
+
+  test('log requests and log chunks match their golden bytes', () => {
+    const bytes = packLog({ snapshot: null, entries: [{ index: 1, term: 2, time: 3, body: { type: 'noop' } }] })
+    const chunk = { cluster: LEND.cluster, size: bytes.length, offset: 0, bytes }
+    const golden = '0a9501c410000102030405060708090a0b0c0d0e0f0d00c40d92919901000203a00000c0c0c0'
+    expect([hex(encodeLogRequest({})), hex(encodeLogChunk(chunk))]).toEqual(['099101', golden])
+    expect(decodeLogChunk(unhex(golden))).toEqual({ ok: true, value: chunk })
   })
 
   test('version 1 borrow and lend frames, for tabs up to protocol 6, match their golden bytes', () => {

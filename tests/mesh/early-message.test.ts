@@ -1,0 +1,69 @@
+/** N18: a message that is sent before there is a link, and the large reply to it. */
+import { expect, test } from 'vitest'
+import { LIMITS } from '../../shared/limits.ts'
+import { FakeNetwork } from '../support/fake-network.ts'
+import { MemoryClock } from '../support/memory-clock.ts'
+
+const ROUND_TRIP = 100
+/** The event log shows it in base64, as `aGk=`. */
+const HI = new TextEncoder().encode('hi')
+
+/** `b` has just joined the room of `a`. */
+async function joined() {
+  const clock = new MemoryClock()
+  const air = new FakeNetwork(clock)
+  air.roundTrip = ROUND_TRIP
+  const a = air.open('a')
+  await clock.pass(1_000)
+  const b = air.open('b')
+  await clock.pass(ROUND_TRIP)
+  return { clock, air, a, b }
+}
+
+test('N18: an early message arrives with the first signal, and the direct link later replaces the relayed one', async () => {
+  const { clock, a, b } = await joined()
+  expect(b.mesh.sendEarly(HI)).toBe('a')
+  await clock.pass(ROUND_TRIP)
+  expect(a.eventLog).toEqual(['up b', 'b says aGk='])
+  a.mesh.send('b', HI)
+  await clock.pass(ROUND_TRIP)
+  expect(b.eventLog).toEqual(['up a', 'a says aGk='])
+  expect([a.mesh.pathTo('b'), b.mesh.pathTo('a')]).toEqual(['straight', 'straight'])
+  await clock.pass(10_000)
+  expect(a.eventLog).toEqual(['up b', 'b says aGk=', 'down b', 'up b'])
+})
+
+test('N18: an early message is sent again if the direct link comes up first', async () => {
+  const { clock, air, a, b } = await joined()
+  air.signalsOnly()
+  b.mesh.sendEarly(HI)
+  await clock.pass(10_000)
+  expect(a.eventLog).toEqual(['up b', 'b says aGk='])
+})
+
+test('N18: a reply of 1 MiB passes the server at once, and a further one at the normal rate', async () => {
+  const { clock, air, a, b } = await joined()
+  air.isBlocked = true
+  b.mesh.sendEarly(HI)
+  await clock.pass(ROUND_TRIP)
+  const large = Uint8Array.from({ length: 1024 * 1024 }, (_, at) => at % 251)
+  for (let k = 0; k < 2; k++) a.mesh.send('b', large)
+  await clock.pass(ROUND_TRIP)
+  expect(b.eventLog).toEqual(['up a', `a says pattern:${large.length}`])
+  expect(a.signals.length).toBeLessThan(2 * LIMITS.roomTabs)
+  await clock.pass(30_000)
+  expect(b.eventLog).toHaveLength(3)
+})
+
+test('N18: nothing is sent early in an empty room, or to the tabs of a large one', async () => {
+  const clock = new MemoryClock()
+  const air = new FakeNetwork(clock)
+  air.topologyRules = { others: 1, supportsSparse: () => true }
+  const a = air.open('a')
+  await clock.pass(10)
+  expect(a.mesh.sendEarly(HI)).toBe(null)
+  air.open('b')
+  const c = air.open('c')
+  await clock.pass(1)
+  expect(c.mesh.sendEarly(HI)).toBe(null)
+})
