@@ -6,11 +6,14 @@ import { simplePeer } from './simple-peer.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
 
+/** Imports of code that never runs in a room, but that tree shaking cannot remove. */
+const UNUSED = [/^\.\/(?:trace-publisher|carets)\.ts$/, /^\.\/(?:transports\/)?webtransport\.js$/, /^\.\/ExtensionCodec\.mjs$/]
+
 export default defineConfig({
   root: 'library',
   base: './',
   publicDir: false,
-  resolve: { alias: [{ find: /^\.\/(?:trace-publisher|carets)\.ts$/, replacement: at('room/stubs.ts') }] },
+  resolve: { alias: UNUSED.map((find) => ({ find, replacement: at('room/stubs.ts') })) },
   plugins: [simplePeer(), compressed()],
   worker: { format: 'es' },
   build: {

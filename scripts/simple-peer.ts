@@ -38,17 +38,40 @@ const PARTS: Readonly<Record<string, string>> = {
     }`,
 }
 
+/** Methods that nothing here needs. They are emptied and not removed, because other methods call some of them. */
+const UNUSED_METHODS = [
+  // Audio and video.
+  ['addTransceiver', 'addStream', 'addTrack', 'replaceTrack', 'removeTrack', 'removeStream', '_requestMissingTransceivers', '_onTrack'],
+  // The stream.
+  ['_write', '_onFinish', '_onInterval', '_onChannelMessage', '_onChannelBufferedAmountLow'],
+  // The `connect` event and the addresses. The data channel's own `open` event is used instead.
+  ['_maybeReady', 'getStats'],
+  ['_debug'],
+].flat()
+
+/** Fails the build if another version of simple-peer lacks one of the methods. */
+function withoutUnusedCode(source: string): string {
+  const emptied = UNUSED_METHODS.reduce((code, name) => {
+    const method = new RegExp(`^  ${name} \\(.*\\) \\{$[^]*?^  \\}$`, 'm')
+    if (!method.test(code)) throw new Error(`simple-peer has no method ${name}`)
+    return code.replace(method, `  ${name} () {}`)
+  }, source)
+  return emptied.replaceAll(/^ +this\._debug\(.*\)$/gm, '')
+}
+
+const MAIN_FILE = /simple-peer.index\.js$/
 const PREFIX = '\0simple-peer/'
 
-/** A Vite plugin that gives simple-peer small replacements for Node's streams, buffers and debug output: they are two thirds of its size. */
+/** A Vite plugin that shrinks simple-peer: it replaces Node's streams, buffers and debug output, and empties unused methods. */
 export function simplePeer(): Plugin {
-  const parts: Pick<Plugin, 'name' | 'resolveId' | 'load'> = {
+  const parts: Pick<Plugin, 'name' | 'resolveId' | 'load' | 'transform'> = {
     name: 'simple-peer',
     resolveId: {
       order: 'pre',
-      handler: (source, importer) => (source in PARTS && /simple-peer.index\.js$/.test(importer ?? '') ? `${PREFIX}${source}` : null),
+      handler: (source, importer) => (source in PARTS && MAIN_FILE.test(importer ?? '') ? `${PREFIX}${source}` : null),
     },
     load: (id) => (id.startsWith(PREFIX) ? PARTS[id.slice(PREFIX.length)] : null),
+    transform: (source, id) => (MAIN_FILE.test(id) ? withoutUnusedCode(source) : null),
   }
   // The development server bundles packages by itself.
   return { ...parts, enforce: 'pre', config: () => ({ optimizeDeps: { rolldownOptions: { plugins: [parts] } } }) }
