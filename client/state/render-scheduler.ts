@@ -23,6 +23,13 @@ const HIDDEN_MS = 250
 /** During an election, rendering waits for up to the duration of an uncontested one, because peers may be waiting for this tab's vote. */
 const ELECTION_MS = 150
 const ELECTION_POLL_MS = 15
+/**
+ * During a burst of commands, rendering waits until it has ended, but at most `BURST_MAX_MS`. It would show states that are outdated at
+ * once, and take more processor time than replication. A burst is at least `BURST_COMMANDS` in `BURST_POLL_MS`.
+ */
+const BURST_COMMANDS = 100
+const BURST_POLL_MS = 100
+const BURST_MAX_MS = 1_000
 
 /** The cluster load that competes with rendering. */
 interface Work {
@@ -30,6 +37,8 @@ interface Work {
   readonly isElecting: boolean
   /** How many tabs are members of the list. */
   readonly tabs: number
+  /** A running count of the commands that this tab has submitted or applied. */
+  readonly commands: number
 }
 
 export class RenderScheduler {
@@ -40,6 +49,10 @@ export class RenderScheduler {
   #cancelPause: (() => void) | null = null
   #pauseUntil: Millis = -Infinity
   #electingSince: Millis | null = null
+  #burstSince: Millis | null = null
+  /** `Work.commands` at the last render, or the last check for a burst. */
+  #commands = 0
+  #isUserWaiting = false
 
   /** `work` returns null while there is no list yet. Rendering then never pauses, so that an arriving list is shown at once. */
   constructor(frames: Frames, publish: () => void, work: () => Work | null) {
@@ -58,6 +71,7 @@ export class RenderScheduler {
   /** Skips the current pause, because the user is waiting for the result of their own action. */
   skipPause(): void {
     this.#pauseUntil = -Infinity
+    this.#isUserWaiting = true
     if (this.#cancelPause === null) return
     this.#cancelPause()
     this.#atNextFrame()
@@ -66,6 +80,9 @@ export class RenderScheduler {
   render(): void {
     const before = this.#frames.now()
     this.#publish()
+    this.#commands = this.#work()?.commands ?? 0
+    this.#burstSince = null
+    this.#isUserWaiting = false
     // The DOM is updated after this call returns, so measure the render's duration in a timer.
     this.#frames.later(0, () => {
       const now = this.#frames.now()
@@ -76,9 +93,20 @@ export class RenderScheduler {
   }
 
   #wait(delay: Millis): void {
-    this.#cancelPause = this.#frames.later(delay, () =>
-      this.#shouldYieldToElection() ? this.#wait(ELECTION_POLL_MS) : this.#atNextFrame(),
-    )
+    this.#cancelPause = this.#frames.later(delay, () => {
+      if (this.#shouldYieldToElection()) this.#wait(ELECTION_POLL_MS)
+      else if (this.#shouldYieldToBurst()) this.#wait(BURST_POLL_MS)
+      else this.#atNextFrame()
+    })
+  }
+
+  #shouldYieldToBurst(): boolean {
+    const before = this.#commands
+    this.#commands = this.#work()?.commands ?? 0
+    if (this.#isUserWaiting || this.#commands - before < BURST_COMMANDS) return false
+    const now = this.#frames.now()
+    this.#burstSince ??= now
+    return now - this.#burstSince < BURST_MAX_MS
   }
 
   #shouldYieldToElection(): boolean {

@@ -10,7 +10,7 @@ const FRAME = 16
 function setUp({ cost = 0, isHidden = false, hasList = true } = {}) {
   const clock = new MemoryClock()
   const renders: number[] = []
-  const state = { isElecting: false, tabs: 3 }
+  const state = { isElecting: false, tabs: 3, commands: 0 }
   let spent = 0
   const now = (): number => clock.now() + spent
   const frames: Frames = {
@@ -111,6 +111,27 @@ describe('RenderScheduler', () => {
     scheduler.skipPause()
     await clock.pass(FRAME)
     expect(renders.length).toBe(1)
+  })
+
+  test('renders once a second during a burst of commands, and soon after its end', async () => {
+    const { clock, pacer: scheduler, drawn: renders, state } = setUp()
+    for (let k = 0; k < 30; k++) {
+      state.commands += 100
+      scheduler.requestRender()
+      await clock.pass(50)
+    }
+    expect(renders).toHaveLength(1)
+    await clock.pass(200 + FRAME)
+    expect(renders).toHaveLength(2)
+  })
+
+  test("renders the user's own change in the next frame even if it is a burst of commands", async () => {
+    const { clock, pacer: scheduler, drawn: renders, state } = setUp()
+    scheduler.skipPause()
+    state.commands += 1_000
+    scheduler.requestRender()
+    await clock.pass(FRAME)
+    expect(renders).toHaveLength(1)
   })
 
   test('renders at most four times a second in a hidden page', async () => {
