@@ -425,6 +425,7 @@ export const ar: Texts = {
     delete: (text) => `حذف ${text}`,
     place: (text, at, of) => `${text}، ${number(at)} من ${number(of)}.`,
     found: (n, all) => `${number(n)} من ${number(all)}`,
+    showAll: 'عرض كل العناصر دفعة واحدة',
     nothingWith: (sought) => `لا شيء يحتوي على «${sought}»`,
     addThis: (sought) => `إضافة «${sought}»`,
     pending: (storedIn, n) => `لم يُؤكَّد بعد. محفوظ في ${ofTabs(storedIn, n)}.`,

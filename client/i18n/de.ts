@@ -433,6 +433,7 @@ export const de: Texts = {
     delete: (text) => `${text} löschen`,
     place: (text, at, of) => `${text}, ${number(at)} von ${number(of)}.`,
     found: (n, all) => `${number(n)} von ${number(all)}`,
+    showAll: 'Alle Einträge auf einmal anzeigen',
     nothingWith: (sought) => `Nichts mit „${sought}“`,
     addThis: (sought) => `„${sought}“ hinzufügen`,
     pending: (storedIn, n) => `Noch nicht bestätigt. In ${ofTabs(storedIn, n)} gespeichert.`,

@@ -465,6 +465,7 @@ export const en = {
     delete: (text: string) => `Delete ${text}`,
     place: (text: string, at: number, of: number) => `${text}, ${at} of ${of}.`,
     found: (items: number, all: number) => `${number(items)} of ${number(all)}`,
+    showAll: 'Show all items at once',
     nothingWith: (sought: string) => `Nothing with “${sought}”`,
     addThis: (sought: string) => `Add “${sought}”`,
     /** `storedIn`: how many tabs have stored the item's latest change. */

@@ -428,6 +428,7 @@ export const es: Texts = {
     delete: (text) => `Eliminar ${text}`,
     place: (text, at, of) => `${text}, ${number(at)} de ${number(of)}.`,
     found: (n, all) => `${number(n)} de ${number(all)}`,
+    showAll: 'Mostrar todos los elementos a la vez',
     nothingWith: (sought) => `Nada con «${sought}»`,
     addThis: (sought) => `Añadir «${sought}»`,
     pending: (storedIn, n) => `Sin confirmar aún. Guardado en ${ofTabs(storedIn, n)}.`,

@@ -431,6 +431,7 @@ export const fr: Texts = {
     delete: (text) => `Supprimer ${text}`,
     place: (text, at, all) => `${text}, ${number(at)} sur ${number(all)}.`,
     found: (n, all) => `${number(n)} sur ${number(all)}`,
+    showAll: 'Afficher tous les éléments à la fois',
     nothingWith: (sought) => `Rien avec « ${sought} »`,
     addThis: (sought) => `Ajouter « ${sought} »`,
     pending: (storedIn, n) => `Pas encore confirmé. Enregistré dans ${ofTabs(storedIn, n)}.`,

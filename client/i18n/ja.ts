@@ -402,6 +402,7 @@ export const ja: Texts = {
     delete: (text) => `${text}を削除`,
     place: (text, at, of) => `${text}、${number(of)}件中${number(at)}番目。`,
     found: (n, all) => `${number(n)}/${number(all)}件`,
+    showAll: 'すべての項目を一度に表示',
     nothingWith: (sought) => `「${sought}」は見つかりません`,
     addThis: (sought) => `「${sought}」を追加`,
     pending: (storedIn, n) => `未確定。${ofTabs(storedIn, n)}に保存済み。`,

@@ -22,7 +22,7 @@ afterEach(async () => {
 async function costOf(count: number, enter: (page: Page) => Promise<void>, key: string): Promise<number> {
   const page = await open(`many=${count}`)
   pages.push(page)
-  await page.waitForFunction((count) => document.querySelectorAll('[data-item]').length === count, count, { polling: 100 })
+  await page.locator('[data-item="m.5"]').waitFor()
   await enter(page)
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })

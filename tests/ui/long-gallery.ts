@@ -1,9 +1,10 @@
-/** The gallery with thousands of items, in which idle callbacks run only when the test allows them. */
+/** The gallery with a long list, in which idle callbacks run only when the test allows them. */
 import type { Page } from 'playwright-core'
 import type { OpenPage } from './gallery-pages.ts'
 
 export const TEST_MS = 60_000
-export const COUNT = 2_000
+/** Long enough to be rendered incrementally, and short enough that every row is rendered eventually. */
+export const COUNT = 700
 
 declare global {
   interface Window {
@@ -12,9 +13,9 @@ declare global {
   }
 }
 
-/** Opens a list of thousands of items with idle callbacks held back. Every tenth item wraps over several lines. */
-export async function openLong(open: OpenPage): Promise<Page> {
-  const page = await open('state=list')
+/** Opens a long list with idle callbacks held back. Every tenth item wraps over several lines. */
+export async function openLong(open: OpenPage, count = COUNT, phone = false): Promise<Page> {
+  const page = await open('state=list', phone)
   await holdIdleCallbacks(page)
   await page.evaluate((count) => {
     const standing = { is: 'agreed' } as const
@@ -25,7 +26,7 @@ export async function openLong(open: OpenPage): Promise<Page> {
         return { id: `m.${k}`, text, revision: 1, done: false, standing }
       }),
     )
-  }, COUNT)
+  }, count)
   await page.locator('[data-item="m.0"]').waitFor()
   return page
 }

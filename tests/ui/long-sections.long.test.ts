@@ -20,7 +20,7 @@ async function moveFar(): Promise<void> {
   await page.evaluate(() => {
     window.fake.remote((items) => {
       const rest = items.filter(({ id }) => id !== 'm.30')
-      return [...rest.slice(0, 1_500), items[30]!, ...rest.slice(1_500)]
+      return [...rest.slice(0, 600), items[30]!, ...rest.slice(600)]
     })
   })
   await page.waitForFunction(() => document.querySelector('[data-item="m.31"]')!.previousElementSibling?.matches('[data-item="m.29"]'))
@@ -32,11 +32,12 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     await renderAllRows(page)
     const visibilityOf = (id: string) =>
       page.evaluate((id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility, id)
-    await expect.poll(() => visibilityOf('m.0')).toBe('visible')
-    expect(await visibilityOf('m.1000')).toBe('auto')
-    await page.evaluate(() => document.querySelector('[data-item="m.1000"]')!.scrollIntoView())
-    await expect.poll(() => visibilityOf('m.1000')).toBe('visible')
-    await expect.poll(() => visibilityOf('m.0')).toBe('auto')
+    await page.evaluate(() => document.querySelector('[data-item="m.50"]')!.scrollIntoView())
+    await expect.poll(() => visibilityOf('m.50')).toBe('visible')
+    expect(await visibilityOf('m.500')).toBe('auto')
+    await page.evaluate(() => document.querySelector('[data-item="m.500"]')!.scrollIntoView())
+    await expect.poll(() => visibilityOf('m.500')).toBe('visible')
+    await expect.poll(() => visibilityOf('m.50')).toBe('auto')
   })
 
   test('scrolling up into rows that were never laid out does not make the content jump', async () => {

@@ -50,7 +50,7 @@ describe('UI 10.1 nothing moves under the pointer', () => {
 
 describe('adding', () => {
   test('newly added items are found directly after their insertion point', () => {
-    const before = new Set(['a', 'b'])
+    const before = list('a b')
     expect(arrivedAfter(before, list('a x y b'), 'a')).toEqual(['x', 'y'])
     expect(arrivedAfter(before, list('x a b'), null)).toEqual(['x'])
     expect(arrivedAfter(before, list('a b'), 'a')).toEqual([])

@@ -4,8 +4,7 @@
  */
 import fc from '../support/fast-check.ts'
 import { describe, expect, test } from 'vitest'
-import { isGap, type Gap } from '../../client/ui/rows/gradual-rows.svelte.ts'
-import { SECTION, Sections, type SectionOrGap, type Section } from '../../client/ui/rows/sections.ts'
+import { SECTION, Sections, type Section } from '../../client/ui/rows/sections.ts'
 
 interface Row {
   readonly id: string
@@ -14,15 +13,12 @@ interface Row {
 const row = (id: string): Row => ({ id })
 const nowhere = (): null => null
 const rowsOf = (count: number): readonly Row[] => Array.from({ length: count }, (_, k) => row(`r${k}`))
-const gap = (number: number): Gap => ({ id: ` gap ${number}`, missing: ['missing'] })
-const sectionsOf = (parts: readonly SectionOrGap<Row>[]): readonly Section<Row>[] =>
-  parts.filter((part): part is Section<Row> => !isGap(part))
-const flat = (parts: readonly SectionOrGap<Row>[]): readonly (Row | Gap)[] => parts.flatMap((part) => (isGap(part) ? [part] : part.rows))
+const flat = (parts: readonly Section<Row>[]): readonly Row[] => parts.flatMap((part) => part.rows)
 /** Maps each row id to its section id. */
-const sectionIds = (parts: readonly SectionOrGap<Row>[]): ReadonlyMap<string, string> =>
-  new Map(sectionsOf(parts).flatMap((section) => section.rows.map(({ id }) => [id, section.id] as const)))
+const sectionIds = (parts: readonly Section<Row>[]): ReadonlyMap<string, string> =>
+  new Map(parts.flatMap((section) => section.rows.map(({ id }) => [id, section.id] as const)))
 /** The rows that changed section between `before` and `after`. The page recreates their elements. */
-const recreated = (before: readonly SectionOrGap<Row>[], after: readonly SectionOrGap<Row>[]): readonly string[] => {
+const recreated = (before: readonly Section<Row>[], after: readonly Section<Row>[]): readonly string[] => {
   const [was, is] = [sectionIds(before), sectionIds(after)]
   return [...is.keys()].filter((id) => was.has(id) && was.get(id) !== is.get(id))
 }
@@ -32,7 +28,7 @@ describe('UI 3 sections of a long list', () => {
     const sections = new Sections<Row>()
     const rows = rowsOf(500)
     const first = sections.of(rows, nowhere)
-    expect(sectionsOf(first).map((section) => section.rows.length)).toEqual(Array.from({ length: 10 }, () => SECTION))
+    expect(first.map((section) => section.rows.length)).toEqual(Array.from({ length: 10 }, () => SECTION))
     expect(sections.of([...rows], nowhere)).toEqual(first)
     const second = sections.of(rows.with(120, row('r120')), nowhere)
     expect(second.map((part, at) => part === first[at])).toEqual(first.map((_, at) => at !== 2))
@@ -41,19 +37,19 @@ describe('UI 3 sections of a long list', () => {
 
   test('when a section splits, the part with the row in use keeps its elements', () => {
     const sections = new Sections<Row>()
-    const rows = [...rowsOf(SECTION)]
+    let rows = rowsOf(SECTION)
     let before = sections.of(rows, nowhere)
     for (let k = 0; k < SECTION; k++) {
       // Add rows alternately near the start and near the end. Near the end, more rows precede the new one than a new section holds.
-      rows.splice(k % 2 === 0 ? 10 : rows.length - 5, 0, row(`new${k}`))
+      rows = rows.toSpliced(k % 2 === 0 ? 10 : rows.length - 5, 0, row(`new${k}`))
       const after = sections.of(rows, nowhere)
       expect(recreated(before, after)).toEqual([])
       before = after
     }
     expect(before).toHaveLength(1)
-    rows.splice(10, 0, row('last'))
+    rows = rows.toSpliced(10, 0, row('last'))
     const after = sections.of(rows, () => 'r30')
-    expect(sectionsOf(after).map((section) => section.rows.length)).toEqual([51, 50])
+    expect(after.map((section) => section.rows.length)).toEqual([51, 50])
     expect(recreated(before, after)).not.toContain('r30')
     expect(recreated(before, after)).toContain('r9')
   })
@@ -66,10 +62,10 @@ describe('UI 3 sections of a long list', () => {
     ['over the next border', 50, 49],
   ])('moving a row %s recreates no other row', (_, from, to) => {
     const sections = new Sections<Row>()
-    const rows = [...rowsOf(500)]
+    let rows = rowsOf(500)
     const before = sections.of(rows, nowhere)
-    const [moved] = rows.splice(from, 1)
-    rows.splice(to, 0, moved!)
+    const moved = rows[from]
+    rows = rows.toSpliced(from, 1).toSpliced(to, 0, moved!)
     const after = sections.of(rows, nowhere)
     expect(flat(after)).toEqual(rows)
     expect([[], [moved!.id]]).toContainEqual(recreated(before, after))
@@ -78,42 +74,41 @@ describe('UI 3 sections of a long list', () => {
   test('adding items one by one at any position keeps sections half full on average', () => {
     for (const at of [0, 100, 125, 500]) {
       const sections = new Sections<Row>()
-      const rows = [...rowsOf(500)]
+      let rows = rowsOf(500)
       let parts = sections.of(rows, nowhere)
       for (let k = 0; k < 500; k++) {
-        rows.splice(at, 0, row(`new${k}`))
+        rows = rows.toSpliced(at, 0, row(`new${k}`))
         parts = sections.of(rows, nowhere)
       }
-      expect(sectionsOf(parts).length).toBeLessThanOrEqual(1_000 / (SECTION / 2))
+      expect(parts.length).toBeLessThanOrEqual(1_000 / (SECTION / 2))
     }
   })
 
-  test('a gap is a separate part, and filling it with rows recreates no existing row', () => {
+  test('adding many rows between two sections recreates no existing row', () => {
     const sections = new Sections<Row>()
-    const [head, middle, tail] = [rowsOf(60), rowsOf(200).slice(60, 180), rowsOf(400).slice(180)]
-    const before = sections.of([...head, gap(0), ...tail], nowhere)
-    expect(before.findIndex((part) => isGap(part))).toBe(2)
-    const between = sections.of([...head, ...middle.slice(0, 80), gap(0), ...tail], nowhere)
-    expect(recreated(before, between)).toEqual([])
-    const after = sections.of([...head, ...middle, ...tail], nowhere)
-    expect(flat(after)).toEqual(rowsOf(400))
-    expect(recreated(between, after)).toEqual([])
+    const all = rowsOf(400)
+    const before = sections.of(all.toSpliced(SECTION, 120), nowhere)
+    const after = sections.of(all, nowhere)
+    expect(flat(after)).toEqual(all)
+    expect(recreated(before, after)).toEqual([])
   })
 
   test('after any changes, each row appears once, in order, in a section that is neither empty nor oversized', () => {
     const ids = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { minLength: 100, maxLength: 400, size: 'max' })
-    const gaps = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { maxLength: 3 })
+    const position = fc.nat(400)
+    const splice = fc.record({ at: position, removed: fc.nat(60), added: fc.nat(130) })
     fc.assert(
-      fc.property(fc.array(fc.tuple(ids, gaps), { minLength: 1, maxLength: 6 }), (steps) => {
+      fc.property(fc.array(fc.oneof(ids, splice), { minLength: 1, maxLength: 10 }), (steps) => {
         const sections = new Sections<Row>()
-        for (const [wanted, places] of steps) {
-          const rows: (Row | Gap)[] = wanted.map((id) => row(`r${id}`))
-          for (const [number, place] of places.entries()) rows.splice(place, 0, gap(number))
+        let rows: readonly Row[] = []
+        for (const [nth, step] of steps.entries()) {
+          rows = Array.isArray(step)
+            ? step.map((id) => row(`r${id}`))
+            : rows.toSpliced(step.at, step.removed, ...Array.from({ length: step.added }, (_, k) => row(`new${nth}.${k}`)))
           const parts = sections.of(rows, nowhere)
           expect(flat(parts)).toEqual(rows)
-          const all = sectionsOf(parts)
-          expect(new Set(all.map(({ id }) => id)).size).toBe(all.length)
-          for (const section of all) {
+          expect(new Set(parts.map(({ id }) => id)).size).toBe(parts.length)
+          for (const section of parts) {
             expect(section.rows.length).toBeGreaterThan(0)
             expect(section.rows.length).toBeLessThanOrEqual(2 * SECTION)
           }

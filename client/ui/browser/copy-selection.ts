@@ -32,14 +32,13 @@ function selectedText(list: HTMLElement, visible: readonly Item[]): string | nul
   const [first, end] = [touched[0], touched.at(-1)]
   if (first === undefined || end === undefined) return null
   if (first === end && !isGap(first)) return selectedIn(range, first)
-  const indexOf = (part: HTMLElement | undefined): number => visible.findIndex(({ id }) => id === part?.dataset['item'])
-  // A gap element stands for all unrendered rows between its neighbours.
-  const from = isGap(first) ? indexOf(parts[parts.indexOf(first) - 1]) + 1 : indexOf(first)
-  const next = isGap(end) ? indexOf(parts[parts.indexOf(end) + 1]) : indexOf(end) + 1
-  return linesOf(visible.slice(from, next < 0 ? undefined : next))
+  const rowsBefore = (part: HTMLElement): number => parts.slice(0, parts.indexOf(part)).reduce((sum, one) => sum + rowsIn(one), 0)
+  return linesOf(visible.slice(rowsBefore(first), rowsBefore(end) + rowsIn(end)))
 }
 
 const isGap = (part: HTMLElement): boolean => part.hasAttribute('data-gap')
+/** A gap's attribute is the number of its unrendered rows. */
+const rowsIn = (part: HTMLElement): number => Number(part.dataset['gap'] ?? 1)
 
 /** The selected part of an item's text. */
 function selectedIn(range: Range, row: HTMLElement): string {

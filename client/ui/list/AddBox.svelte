@@ -10,7 +10,7 @@
   import { isSticking, ListEnd } from './list-end.svelte.ts'
   import { handleInput } from '../rows/line-breaks.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
-  import { isSame, searchKey } from './search-key.ts'
+  import { Duplicates } from './search-key.ts'
   import { linesIn } from '../../text/clean.ts'
   import { handlePaste } from '../browser/paste.ts'
   import { itemsOf } from '../../text/pasted.ts'
@@ -30,13 +30,8 @@
   let text = $derived(drafts.box)
   let placeholder = $derived(empty ? GENERAL.whatDoWeNeed : GENERAL.addAnItem)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
-  /** An existing item with the same text, preferably one that is not done. */
-  let duplicate = $derived.by(() => {
-    const key = searchKey(text).trim()
-    if (key === '') return null
-    const { latest } = controls.order
-    return latest.find((item) => !item.done && isSame(item, key)) ?? latest.find((item) => isSame(item, key)) ?? null
-  })
+  const duplicates = new Duplicates()
+  let duplicate = $derived(duplicates.find(controls.order.latest, text))
   let field = $state<HTMLTextAreaElement | null>(null)
 
   const end = new ListEnd(() => controls.lastOpen)

@@ -79,7 +79,7 @@
   let notice = $derived(topNotice(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isNotTyping.on)))
   let toast = $derived(view.toasts.at(-1) ?? null)
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
-  const hasPendingEdits = sustained(() => 'items' in list && list.items.some((item) => item.standing.is === 'pending'), 150)
+  const hasPendingEdits = sustained(() => 'items' in list && controls.index.of(list.items).pending.length > 0, 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
   const choosing = sustained(() => view.clusterView.mood === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)

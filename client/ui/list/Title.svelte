@@ -8,7 +8,7 @@
   import { deadlinePassed } from '../components/delayed.svelte.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
   import { handleInput } from '../rows/line-breaks.ts'
-  import { scrollToNextChange } from './missed-changes.svelte.ts'
+  import { scrollToNextChange } from './next-change.ts'
   import UserText from '../components/UserText.svelte'
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
@@ -56,8 +56,8 @@
   let opener = $state<HTMLElement | null>(null)
 
   let missedChanges = $derived(controls.offline.missedChanges)
-  let done = $derived(items.reduce((sum, item) => sum + (item.done ? 1 : 0), 0))
-  let waiting = $derived(items.filter((item) => item.standing.is === 'pending'))
+  let done = $derived(controls.index.of(items).doneCount)
+  let waiting = $derived(controls.index.of(items).pending)
   const late = deadlinePassed(() =>
     waiting.length === 0
       ? null
@@ -170,7 +170,7 @@
           >{SERVER.keep}</button
         >{/if}
     {:else if missedChanges.news.length > 0}
-      <button type="button" onclick={() => scrollToNextChange(missedChanges)}>
+      <button type="button" onclick={() => scrollToNextChange(controls)}>
         <UserText words={summarizeChanges(missedChanges.news, missedChanges.since, Date.now())} />
       </button>
     {/if}

@@ -3,6 +3,7 @@
  * immediately. The user's own edits in this tab are not echoed.
  */
 import { isAlone } from './offline-status.ts'
+import { diffRows } from '../rows/diff.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Holder, Item, ActivityEntry, PersonId, View } from '../../view.ts'
 import { clusterStatusText } from '../messages/cluster.ts'
@@ -32,6 +33,8 @@ export function describeActivity(activity: readonly ActivityEntry[], me: PersonI
     .join(GENERAL.space)
 }
 
+const isLate = ({ standing }: Item): boolean => standing.is === 'pending' && Date.now() - standing.since > LONG_MS
+
 export class Announcer {
   polite = $state('')
   assertive = $state('')
@@ -39,7 +42,7 @@ export class Announcer {
   #batch: ActivityEntry[] = []
   #timer: ReturnType<typeof setTimeout> | null = null
   #tooFew = false
-  #pending = new Map<string, Item>()
+  #items: readonly Item[] = []
   #leader: string | null = null
   /** Ids of other users' takes that were already announced as having come first. */
   readonly #announcedTakes = new Set<string>()
@@ -82,14 +85,11 @@ export class Announcer {
 
   #announceAgreed(view: View): void {
     if (view.list.at !== 'here') return
-    const pending = new Map<string, Item>()
-    let agreed = 0
-    for (const item of view.list.items) {
-      if (item.standing.is === 'pending') pending.set(item.id, item)
-      else if (item.standing.is === 'agreed' && this.#wasLate(item.id)) agreed++
-      if (item.holder?.wasFirst === true) this.#announceLostTake(item.holder, item.text)
-    }
-    this.#pending = pending
+    const { removed, added } = diffRows(this.#items, view.list.items)
+    this.#items = view.list.items
+    const late = new Set(removed.filter(isLate).map(({ id }) => id))
+    const agreed = added.filter(({ id, standing }) => standing.is === 'agreed' && late.has(id)).length
+    for (const { holder, text } of added) if (holder?.wasFirst === true) this.#announceLostTake(holder, text)
     if (agreed > 0) this.announce(EVENT_TEXTS.editsAgreed(agreed))
   }
 
@@ -97,11 +97,6 @@ export class Announcer {
     if (this.#announcedTakes.has(holder.take)) return
     this.#announcedTakes.add(holder.take)
     this.announce(takenFirstText(holder, text))
-  }
-
-  #wasLate(id: string): boolean {
-    const standing = this.#pending.get(id)?.standing
-    return standing?.is === 'pending' && Date.now() - standing.since > LONG_MS
   }
 
   #announceQuorumLoss(view: View): void {

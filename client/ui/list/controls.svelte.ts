@@ -41,6 +41,8 @@ export class Controls extends RowEditing {
   importSource = $state.raw<readonly File[] | string | null>(null)
   /** The item whose history is shown, and the sheet to return to. */
   openHistory = $state.raw<{ readonly of: ItemId; readonly from: SheetName | null } | null>(null)
+  /** An item whose row is rendered even if it is far from the viewport, so that the page can scroll to it. */
+  revealed = $state.raw<ItemId | null>(null)
   /** Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the same frame. */
   rearranging: RowPositions['focus'] = null
 
@@ -48,7 +50,9 @@ export class Controls extends RowEditing {
     const terms = searchTerms(this.search)
     // A search also finds hidden done items.
     const isVisible = (item: Item): boolean => (terms.length === 0 ? !this.done.hides(item) : matchesSearch(item, terms))
-    const visible = this.order.shown.filter((item) => item.id === this.editedId || isVisible(item))
+    const { shown } = this.order
+    const edited = terms.length > 0 || this.done.hidden ? this.editedId : undefined
+    const visible = edited === undefined ? shown : shown.filter((item) => item.id === edited || isVisible(item))
     // Return the same array while its items are unchanged, so that starting an edit re-renders nothing.
     if (!isSame(visible, this.#lastVisible)) this.#lastVisible = visible
     return this.#lastVisible
@@ -57,9 +61,9 @@ export class Controls extends RowEditing {
   /** Sequence number of the last text that undo gave back. */
   #returned = 0
   /** The number of done items, hidden or not. */
-  readonly doneCount = $derived(this.order.shown.filter(({ done }) => done).length)
+  readonly doneCount = $derived(this.order.index.doneCount)
   /** The number of hidden done items. A search may still show them. */
-  readonly hiddenCount = $derived(this.order.shown.filter((item) => this.done.hides(item)).length)
+  readonly hiddenCount = $derived(this.done.hiddenCount(this.order.index))
 
   constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {
@@ -80,6 +84,12 @@ export class Controls extends RowEditing {
     return this.#visible
   }
 
+  /** The item's position among the visible ones, or -1. */
+  positionOf(id: ItemId): number {
+    const item = this.item(id)
+    return item === undefined ? -1 : this.visible.indexOf(item)
+  }
+
   receive(view: View): void {
     const { list } = view
     const items = 'items' in list ? list.items : []
@@ -88,8 +98,8 @@ export class Controls extends RowEditing {
     this.canTake = view.can.take
     if (list.at === 'here' && view.can.edit) this.resume(items)
     const next = this.ghost.mergeInto(items, this.editedId, view.deletedBy)
-    this.follow(next)
-    this.done.receive(this.order.shown, next)
+    this.follow(items)
+    this.done.receive(this.items, next)
     this.items = next
     this.order.receive(this.done.inOrder(next))
     this.followAddedItem(items)
@@ -183,7 +193,7 @@ export class Controls extends RowEditing {
     this.order.move(id, after ?? predecessor(shown, this.siblings(id, shown)[0]?.id ?? id))
     this.dispatch({ do: 'move', id, after })
     const { visible } = this
-    const at = visible.findIndex((item) => item.id === id)
+    const at = this.positionOf(id)
     if (at >= 0) this.announcer.announce(ITEM.place(short(visible[at]!.text), at + 1, visible.length))
   }
 
@@ -213,7 +223,7 @@ export class Controls extends RowEditing {
 
   neighbour(id: ItemId, step: Destination): ItemId | null {
     const { visible } = this
-    const at = visible.findIndex((item) => item.id === id)
+    const at = this.positionOf(id)
     const to = { up: at - 1, down: at + 1, top: 0, end: visible.length - 1 }[step]
     return visible[to]?.id ?? null
   }

@@ -2,6 +2,8 @@
  * The settings that hide done items or move them to the end, stored per browser and list. A ticked or unticked item moves only after a
  * short delay, so that a mistake can be corrected.
  */
+import type { ItemIndex } from './item-index.ts'
+import { diffRows } from '../rows/diff.ts'
 import { read, write } from '../../storage/web-storage.ts'
 import type { Item, ItemId } from '../../view.ts'
 
@@ -49,6 +51,12 @@ export class DoneItems {
     return this.#hidden && item.done && this.#wasDone(item)
   }
 
+  /** How many of the indexed items are hidden. */
+  hiddenCount(index: ItemIndex): number {
+    if (!this.#hidden) return 0
+    return index.doneCount - [...this.#before].filter(([id, wasDone]) => !wasDone && index.get(id)?.done === true).length
+  }
+
   /** The items in display order. Returns the same array if nothing changed. */
   inOrder(items: readonly Item[]): readonly Item[] {
     if (!this.#atEnd) return items
@@ -63,11 +71,12 @@ export class DoneItems {
     return this.#atEnd ? among.filter((one) => this.#wasDone(one) === this.#wasDone(item)) : among
   }
 
-  /** Starts the delay for each item whose done state differs between `shown` (old) and `items` (new). */
-  receive(shown: readonly Item[], items: readonly Item[]): void {
-    if (!(this.#hidden || this.#atEnd) || shown === items || this.#ordered?.of === items) return
-    const was = new Map(shown.map((item) => [item.id, item.done]))
-    const changed = items.filter((item) => was.has(item.id) && was.get(item.id) !== item.done)
+  /** Starts the delay for each item whose done state differs between `previous` and `items`. */
+  receive(previous: readonly Item[], items: readonly Item[]): void {
+    if (!(this.#hidden || this.#atEnd)) return
+    const { removed, added } = diffRows(previous, items)
+    const was = new Map(removed.map((item) => [item.id, item.done]))
+    const changed = added.filter((item) => was.has(item.id) && was.get(item.id) !== item.done)
     if (changed.length === 0) return
     const before = new Map(this.#before)
     // An item toggled twice is back in its previous state.

@@ -117,6 +117,11 @@ function hasMoveModifier(key: Key, mac: boolean): boolean {
   return arrow && key.ctrlKey && key.shiftKey === mac
 }
 
+/** The keys that open the browser's Find, or repeat its last search. */
+export function isFindShortcut(key: Key): boolean {
+  return key.key === 'F3' || ((key.ctrlKey || key.metaKey) && !key.altKey && ['f', 'g'].includes(letterOf(key)))
+}
+
 export function undoShortcut(key: Key): 'undo' | 'redo' | null {
   if (key.altKey || !(key.ctrlKey || key.metaKey)) return null
   const letter = letterOf(key)

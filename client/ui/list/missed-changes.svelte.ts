@@ -94,12 +94,3 @@ export class MissedChanges {
     ])
   }
 }
-
-/** Scrolls to the next off-screen change. If there is none, clears the marks and the summary. */
-export function scrollToNextChange(missed: MissedChanges): void {
-  const rows = [...missed.changed.keys()].flatMap((id) => document.querySelector(`[data-item="${CSS.escape(id)}"]`) ?? [])
-  const byPlace = rows.map((row) => ({ row, top: row.getBoundingClientRect().top })).toSorted((a, b) => a.top - b.top)
-  const next = byPlace.find(({ top }) => top > window.innerHeight) ?? byPlace.find(({ top }) => top < 0)
-  if (next === undefined) missed.forget()
-  else next.row.scrollIntoView({ block: 'center' })
-}

@@ -7,7 +7,7 @@ import type { Item, ItemId, NewItem, Action } from '../../view.ts'
 const WAIT_MAX_MS = 1_000
 
 export class PendingAdds {
-  #pending: { readonly after: ItemId | null; readonly before: ReadonlySet<ItemId>; readonly at: number } | null = null
+  #pending: { readonly after: ItemId | null; readonly before: readonly Item[]; readonly at: number } | null = null
   readonly #order: SteadyOrder
   readonly #action: (action: Action) => void
 
@@ -42,7 +42,7 @@ export class PendingAdds {
 
   #await(after: ItemId | null): void {
     this.#order.expectOwn()
-    this.#pending = { after, before: new Set(this.#order.latest.map((item) => item.id)), at: performance.now() }
+    this.#pending = { after, before: this.#order.latest, at: performance.now() }
   }
 
   /** Once the pending items are in the view, returns the last of them and the item they were added after. */

@@ -1,6 +1,7 @@
 /** Inline editing of rows: holds the text being typed, and turns it into actions. */
 import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
+import { ItemIndex } from './item-index.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
@@ -16,7 +17,9 @@ export abstract class RowEditing {
   readonly drafts: Drafts
   readonly rows = new RowStates()
   current = $state.raw<ItemId | null>(null)
-  protected readonly ghost = new Ghost(this.order)
+  /** For the view's items. */
+  readonly index = new ItemIndex()
+  protected readonly ghost = new Ghost(this.order, this.index)
   protected readonly adding: PendingAdds
   protected readonly dispatch: (action: Action) => void
   /** The items in list order, which may differ from display order. */
@@ -61,7 +64,7 @@ export abstract class RowEditing {
   }
 
   item(id: ItemId): Item | undefined {
-    return this.order.shown.find((item) => item.id === id)
+    return this.order.index.get(id)
   }
 
   /** Focuses the item's checkbox once its row is rendered. */
@@ -207,9 +210,10 @@ export abstract class RowEditing {
     if (editing?.what === 'item' && !items.some((item) => item.id === editing.id)) this.ghost.restore(editing)
   }
 
-  /** Adapts the current edit to `next`, the items that are about to replace the displayed ones. */
-  protected follow(next: readonly Item[]): void {
-    if (this.editing !== null) this.editing = rebaseEdit(this.editing, this.order.shown, next)
+  /** Adapts the current edit to the view's items, which are about to replace the displayed ones. */
+  protected follow(items: readonly Item[]): void {
+    const find = (id: ItemId): Item | undefined => (this.ghost.item?.id === id ? this.ghost.item : this.index.of(items).get(id))
+    if (this.editing !== null) this.editing = rebaseEdit(this.editing, this.order.shown, find)
   }
 
   /** Once a pending add is in the view, moves the draft row below the new item, continues editing in that item, or focuses it. */
@@ -220,8 +224,8 @@ export abstract class RowEditing {
     const { editing } = this
     if (editing?.what === 'draft' && editing.after === after) {
       // Match by text, because another user may have added an item at the same position.
-      const below = items.slice(items.findIndex(({ id }) => id === after) + 1)
-      const own = editing.isAdded === true ? below.find(({ text }) => text === clean(editing.from)) : undefined
+      const below = editing.isAdded === true ? items.slice(items.findIndex(({ id }) => id === after) + 1) : []
+      const own = below.find(({ text }) => text === clean(editing.from))
       if (own === undefined) this.editing = { ...editing, after: last }
       else this.#continueIn(own, editing.text)
     }

@@ -35,12 +35,14 @@ export class SearchToggle {
     this.#from = null
     // Making the row current renders it immediately, even if it is off screen.
     if (from?.row != null) this.#controls.current = from.row
+    this.#controls.revealed = from?.first?.id ?? null
     this.#controls.search = null
     if (from === null) return
     await tick()
     restoreFocus(from)
     window.scrollTo({ top: from.scroll, behavior: 'instant' })
-    // Rows that scroll into view are rendered before the next frame, so correct the position then.
+    restoreScroll(from)
+    // Rows that scroll into view are rendered before the next frame, so correct the position again then.
     requestAnimationFrame(() => restoreScroll(from))
   }
 }

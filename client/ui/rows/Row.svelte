@@ -28,13 +28,14 @@
     controls: Controls
     state: RowState
     locked: boolean
-    /** Only rows near the viewport are rendered, so the browser would report a wrong row count to screen readers. */
-    isLong: boolean
+    /** For screen readers, because the browser counts only the rows that it has laid out. The size is -1 if unknown, and null in a short list. */
+    setSize: number | null
+    position: number | null
     dragged: boolean
     lift: number
     onmenu: (item: Item, opener: HTMLElement) => void
   }
-  let { item, controls, state: own, locked, isLong, dragged, lift, onmenu }: Props = $props()
+  let { item, controls, state: own, locked, setSize, position, dragged, lift, onmenu }: Props = $props()
 
   let editing = $derived(own.editing)
   let conflicts = $derived(controls.offline.conflicts.get(item.id))
@@ -75,7 +76,8 @@
   class:theirs={typists !== undefined && editing === null}
   style:--hue={typists === undefined ? null : `var(--${typists[0].by.flag.hue})`}
   style:translate={dragged ? `0 ${lift}px` : null}
-  aria-setsize={isLong ? -1 : null}
+  aria-setsize={setSize}
+  aria-posinset={position}
   data-item={item.id}
   data-standing={item.standing.is}
 >

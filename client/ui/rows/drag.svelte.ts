@@ -24,7 +24,8 @@ export class Drag {
   #after: ItemId | null | undefined = undefined
   #gap: DropGap | null = null
   #scrolled = 0
-  #from = { y: 0, scroll: 0 }
+  /** Where the press began: in px from the top of the window, and from the top of the row. */
+  #from = { y: 0, inRow: 0 }
   #y = 0
   #pointer: { readonly id: number; readonly item: ItemId; readonly byGrip: boolean } | null = null
   #press: ReturnType<typeof setTimeout> | null = null
@@ -94,7 +95,7 @@ export class Drag {
     if (!byGrip && !byFinger) return
     if (this.#rows?.closest('[data-locked]') != null) return
     this.#pointer = { id: event.pointerId, item, byGrip }
-    this.#from = { y: event.clientY, scroll: window.scrollY }
+    this.#from = { y: event.clientY, inRow: event.clientY - target.closest('[data-item]')!.getBoundingClientRect().top }
     this.#y = event.clientY
     if (byFinger) this.#press = setTimeout(() => this.#begin(), LONG_PRESS_MS)
   }
@@ -126,7 +127,8 @@ export class Drag {
     const { id } = this
     if (id === null || this.#rows === null || this.#gap === null) return
     this.#scrolled = window.scrollY
-    this.lift = this.#y - this.#from.y + window.scrollY - this.#from.scroll
+    // Not derived from the scroll position, which also changes when sections above are rendered.
+    this.lift = this.#y - this.#from.inRow - this.#gap.origin
     const list = this.#rows.getBoundingClientRect()
     const y = Math.min(Math.max(this.#y, list.top + 1), list.bottom - 1)
     const over = this.#gap.at(y)

@@ -29,6 +29,11 @@ export class DropGap {
     for (const _ of this.#visibleRows()); // Measures the rows.
   }
 
+  /** The dragged row's unshifted position, in px from the top of the window. */
+  get origin(): number {
+    return this.#measure(this.#dragged).top
+  }
+
   /** The row whose unshifted position contains `y`. */
   at(y: number): MeasuredRow | null {
     for (const row of this.#visibleRows()) if (row.top <= y && y < row.bottom) return row
@@ -62,7 +67,7 @@ export class DropGap {
   *#visibleRows(): Generator<MeasuredRow> {
     for (const section of this.#rows.children) {
       const { top, bottom } = section.getBoundingClientRect()
-      if (bottom < 0 || !section.hasAttribute('data-section')) continue
+      if (bottom < 0) continue
       if (top > window.innerHeight) return
       for (const row of section.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
     }

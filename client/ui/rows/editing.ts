@@ -27,10 +27,10 @@ export function hasTyped({ text, from, sent }: EditedItem): boolean {
   return clean(text) !== sent && text.trim() !== from.trim()
 }
 
-/** Adapts an edit to a list change from `shown` to `items`. */
-export function rebaseEdit(editing: Editing, shown: readonly Item[], items: readonly Item[]): Editing {
+/** Adapts an edit to a list change from `shown` to a new version, whose items `find` looks up. */
+export function rebaseEdit(editing: Editing, shown: readonly Item[], find: (id: ItemId) => Item | undefined): Editing {
   if (editing.what === 'item') {
-    const item = items.find(({ id }) => id === editing.id)
+    const item = find(editing.id)
     if (item === undefined) return editing
     // The user has not typed anything yet, so adopt the new text.
     if (editing.text === editing.from && item.text !== editing.from)
@@ -40,9 +40,8 @@ export function rebaseEdit(editing: Editing, shown: readonly Item[], items: read
     return isOwn && item.revision !== editing.revision ? { ...editing, from: item.text, revision: item.revision } : editing
   }
   // A draft row keeps its position when the item above it is deleted.
-  const ids = new Set(items.map(({ id }) => id))
   let { after } = editing
-  while (after !== null && !ids.has(after)) {
+  while (after !== null && find(after) === undefined) {
     if (!shown.some(({ id }) => id === after)) return editing
     after = predecessor(shown, after)
   }

@@ -1,5 +1,6 @@
 /** A ghost row: an item that another user deleted while it is being edited here. It stays visible with the typed text. */
 import type { SteadyOrder } from './steady-order.svelte.ts'
+import type { ItemIndex } from '../list/item-index.ts'
 import { predecessor } from './order.ts'
 import type { Item, ItemId, Person, ItemStatus } from '../../view.ts'
 
@@ -8,9 +9,12 @@ const deleted = (by: Person | null): ItemStatus => ({ is: 'refused', why: 'delet
 export class Ghost {
   item: Item | null = null
   readonly #order: SteadyOrder
+  readonly #index: ItemIndex
 
-  constructor(order: SteadyOrder) {
+  /** `index` is for the view's items. */
+  constructor(order: SteadyOrder, index: ItemIndex) {
     this.#order = order
+    this.#index = index
   }
 
   is(id: ItemId | null): boolean {
@@ -26,7 +30,7 @@ export class Ghost {
   mergeInto(items: readonly Item[], edited: ItemId | null, deletedBy: (item: ItemId) => Person | null): readonly Item[] {
     const { shown } = this.#order
     const id = edited ?? this.item?.id
-    if (id === undefined || items.some((item) => item.id === id)) {
+    if (id === undefined || this.#index.of(items).get(id) !== undefined) {
       this.item = null
       return items
     }

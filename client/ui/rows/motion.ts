@@ -51,11 +51,10 @@ function findAnchor(rows: HTMLElement, id: ItemId, at: RowPositions['at']): RowP
   return element === null ? null : { id, element, top: element.getBoundingClientRect().top }
 }
 
-/** False if only rows below the viewport changed, so that `animateChange` can be skipped. Unchanged rows must be the same objects. */
-export function affectsViewport({ at, focus }: RowPositions, was: readonly { readonly id: string }[], now: readonly object[]): boolean {
+/** False if only rows below the viewport changed, so that `animateChange` can be skipped. */
+export function affectsViewport({ at, focus }: RowPositions, isAboveChanges: (row: ItemId) => boolean): boolean {
   const last = at.at(-1)
-  if (focus !== null || last === undefined || last.bottom < window.innerHeight) return true
-  return was.slice(0, was.findIndex(({ id }) => id === last.id) + 1).some((row, nth) => row !== now[nth])
+  return focus !== null || last === undefined || last.bottom < window.innerHeight || !isAboveChanges(last.id)
 }
 
 /** Call after the rows have changed, in the same frame. Unless `moves` is set, it only restores focus and scroll position. */

@@ -1,5 +1,6 @@
 /** Pure functions for reordering items, and for deferring order changes on screen. */
 import type { Destination } from '../list/keys.ts'
+import { diffRows } from './diff.ts'
 import { clean, linesIn } from '../../text/clean.ts'
 import type { Item, ItemId, NewItem } from '../../view.ts'
 
@@ -31,10 +32,6 @@ export function moved(all: readonly Item[], id: ItemId, after: ItemId | null): r
   return [...rest.slice(0, at), item, ...rest.slice(at)]
 }
 
-export function sameOrder(a: readonly Item[], b: readonly Item[]): boolean {
-  return a.length === b.length && a.every((item, at) => item.id === b[at]?.id)
-}
-
 /** The items of `shown` in their order, updated with the values from `next`. */
 export function heldBack(shown: readonly Item[], next: readonly Item[]): readonly Item[] {
   const latest = new Map(next.map((item) => [item.id, item]))
@@ -56,13 +53,14 @@ export function inPlace(shown: readonly Item[], next: readonly Item[]): readonly
 }
 
 /** The new items directly below `after`, which are taken to be the result of the user's own add. */
-export function arrivedAfter(before: ReadonlySet<ItemId>, next: readonly Item[], after: ItemId | null): readonly ItemId[] {
-  const start = after === null ? 0 : next.findIndex((item) => item.id === after) + 1
+export function arrivedAfter(before: readonly Item[], next: readonly Item[], after: ItemId | null): readonly ItemId[] {
+  const { head, tail, removed, added } = diffRows(before, next)
+  const known = new Set(removed.map(({ id }) => id))
+  const fresh = new Set(added.filter(({ id }) => !known.has(id)))
+  const from = Math.max(head - 1, 0)
+  const above = next.slice(from, next.length - tail).findIndex(({ id }) => id === after)
   const arrived: ItemId[] = []
-  for (const item of next.slice(start)) {
-    if (before.has(item.id)) break
-    arrived.push(item.id)
-  }
+  for (let at = above < 0 ? 0 : from + above + 1; fresh.has(next[at]!); at++) arrived.push(next[at]!.id)
   return arrived
 }
 
@@ -73,11 +71,13 @@ export function shiftOf(
   anchor: ItemId,
   heightOf: (id: ItemId) => number,
 ): { readonly stays: boolean; readonly px: number } {
-  const at = next.findIndex((item) => item.id === anchor)
-  const was = shown.findIndex((item) => item.id === anchor)
+  const { head, tail } = diffRows(shown, next)
+  const [was, at] = [shown.findIndex((item) => item.id === anchor), next.findIndex((item) => item.id === anchor)]
   if (at < 0 || was < 0) return { stays: false, px: 0 }
-  const height = (items: readonly Item[]) => items.reduce((sum, item) => sum + heightOf(item.id), 0)
-  return { stays: true, px: height(next.slice(0, at)) - height(shown.slice(0, was)) }
+  // The rows that both versions share at the start and at the end cancel out.
+  const above = (items: readonly Item[], end: number): number =>
+    items.slice(head, Math.min(end, items.length - tail)).reduce((sum, item) => sum + heightOf(item.id), 0)
+  return { stays: true, px: above(next, at) - above(shown, was) }
 }
 
 /** Converts typed lines to items, trimming them and dropping empty ones. */

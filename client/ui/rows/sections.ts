@@ -3,7 +3,7 @@
  * consecutive rows share a wrapper element. A row stays in its section while the order is unchanged. A row that moves to another section is
  * recreated there.
  */
-import { isGap, type Gap } from './gradual-rows.svelte.ts'
+import { diffRows } from './diff.ts'
 import type { ItemId } from '../../view.ts'
 
 /** The number of rows in a new section. A section that grows beyond twice this is split. */
@@ -19,8 +19,6 @@ export interface Section<E> {
   readonly rows: readonly E[]
 }
 
-export type SectionOrGap<E> = Section<E> | Gap
-
 /** A section being built. `home`: the index of the existing section that it continues, or null for a new one. */
 interface Draft<E> {
   home: number | null
@@ -28,6 +26,7 @@ interface Draft<E> {
 }
 
 export class Sections<E extends RowEntry> {
+  #rows: readonly E[] = []
   #sections: readonly Section<E>[] = []
   #nextId = 0
 
@@ -35,15 +34,24 @@ export class Sections<E extends RowEntry> {
    * Divides rows into sections, reusing the objects of unchanged ones. When a section is split, the part with the row `held()` keeps its
    * DOM elements, because the user may be about to click or type there. Call it from a $derived.
    */
-  of(rows: readonly (E | Gap)[], held: () => ItemId | null): readonly SectionOrGap<E>[] {
-    const drafts = draft(rows, homesOf(rows, this.#sections), this.#sections)
-    const parts = drafts.flatMap((part): readonly SectionOrGap<E>[] => (isGap(part) ? [part] : this.#divide(part, held)))
-    this.#sections = parts.filter((part): part is Section<E> => !isGap(part))
-    return parts
+  of(rows: readonly E[], held: () => ItemId | null): readonly Section<E>[] {
+    const before = this.#rows
+    const { head, tail } = diffRows(before, rows)
+    this.#rows = rows
+    if (head === rows.length && head === before.length) return this.#sections
+    // Only the sections with changed rows, or with the rows next to those, can change.
+    const all = this.#sections
+    let [from, start] = [0, 0]
+    while (from < all.length && start + all[from]!.rows.length < head) start += all[from++]!.rows.length
+    let [to, rest] = [all.length, 0]
+    while (to > from && rest + all[to - 1]!.rows.length < tail) rest += all[--to]!.rows.length
+    const [was, changed] = [all.slice(from, to), rows.slice(start, rows.length - rest)]
+    const drafts = draft(changed, homesOf(changed, was), was)
+    const now = drafts.flatMap(({ home, rows }) => this.#divide(home === null ? null : was[home]!, rows, held))
+    return (this.#sections = all.toSpliced(from, to - from, ...now))
   }
 
-  #divide({ home, rows }: Draft<E>, held: () => ItemId | null): readonly Section<E>[] {
-    const was = home === null ? null : this.#sections[home]!
+  #divide(was: Section<E> | null, rows: readonly E[], held: () => ItemId | null): readonly Section<E>[] {
     if (rows.length <= 2 * SECTION) return [was === null ? this.#make(rows) : reuseSection(was, rows)]
     const count = Math.floor(rows.length / SECTION)
     const size = Math.ceil(rows.length / count)
@@ -65,40 +73,29 @@ function reuseSection<E>(was: Section<E>, rows: readonly E[]): Section<E> {
 
 /** Assigns rows to sections. New and moved rows join the section around them, or an adjacent one that has space. */
 function draft<E extends RowEntry>(
-  rows: readonly (E | Gap)[],
+  rows: readonly E[],
   homes: readonly (number | null)[],
   sections: readonly Section<E>[],
-): readonly (Draft<E> | Gap)[] {
-  const parts: (Draft<E> | Gap)[] = []
-  const taken = new Set<number>()
-  const ahead = homesAhead(rows, homes)
+): readonly Draft<E>[] {
+  const parts: Draft<E>[] = []
+  const ahead = homesAhead(homes)
   let open: Draft<E> | null = null
   for (let at = 0; at < rows.length; at++) {
-    const row = rows[at]!
-    if (isGap(row)) {
-      parts.push(row)
-      open = null
-      continue
-    }
-    const previous = homes[at]!
-    const home = previous === null || (taken.has(previous) && open?.home !== previous) ? null : previous
+    const home = homes[at]!
     const isWithin: boolean = open !== null && open.home !== null && open.home === (home ?? ahead[at])
     const hasSpace: boolean = open !== null && (home === null ? open.rows.length < SECTION : canMerge(open, sections[home]!))
     if (!isWithin && !hasSpace) parts.push((open = { home: null, rows: [] }))
-    if (home !== null && open!.home !== home) {
-      open!.home = home
-      taken.add(home)
-    }
-    open!.rows.push(row)
+    if (home !== null) open!.home = home
+    open!.rows.push(rows[at]!)
   }
   return parts
 }
 
-/** For each position, the section of the next row that keeps its section, up to the next gap. */
-function homesAhead(rows: readonly (RowEntry | Gap)[], homes: readonly (number | null)[]): readonly (number | null)[] {
+/** For each position, the section of the next row that keeps its section. */
+function homesAhead(homes: readonly (number | null)[]): readonly (number | null)[] {
   const ahead: (number | null)[] = []
   let next: number | null = null
-  for (let at = rows.length - 1; at >= 0; at--) ahead[at] = next = isGap(rows[at]!) ? null : (homes[at] ?? next)
+  for (let at = homes.length - 1; at >= 0; at--) ahead[at] = next = homes[at] ?? next
   return ahead
 }
 
@@ -111,7 +108,7 @@ function canMerge<E>({ home, rows }: Draft<E>, section: Section<E>): boolean {
  * For each row, the index of its current section if it can stay there. Null for new and moved rows. As few rows as possible count as
  * moved.
  */
-function homesOf<E extends RowEntry>(rows: readonly (E | Gap)[], sections: readonly Section<E>[]): readonly (number | null)[] {
+function homesOf<E extends RowEntry>(rows: readonly E[], sections: readonly Section<E>[]): readonly (number | null)[] {
   const before = sections.flatMap(({ rows }) => rows)
   const home = sections.flatMap(({ rows }, at) => rows.map(() => at))
   const least = Math.min(rows.length, before.length)

@@ -4,7 +4,9 @@
  * never the text.
  */
 import { tick } from 'svelte'
-import { heldBack, inPlace, moved, sameOrder, shiftOf } from './order.ts'
+import { diffRows } from './diff.ts'
+import { ItemIndex } from '../list/item-index.ts'
+import { heldBack, inPlace, moved, shiftOf } from './order.ts'
 import type { Item, ItemId } from '../../view.ts'
 
 const POINTER_IDLE_MS = 600
@@ -22,6 +24,7 @@ export class SteadyOrder {
   shown = $state.raw<readonly Item[]>([])
   /** Items that the user is moving elsewhere. They are not used as the scroll anchor. */
   leaving: ReadonlySet<ItemId> = new Set()
+  readonly #index = new ItemIndex()
   #latest: readonly Item[] = []
   #isOwnChange = false
   #dragging = false
@@ -42,9 +45,14 @@ export class SteadyOrder {
     return this.#latest
   }
 
+  /** The index of the shown items. */
+  get index(): ItemIndex {
+    return this.#index.of(this.shown)
+  }
+
   receive(next: readonly Item[]): void {
     this.#latest = next
-    if (sameOrder(this.shown, next)) this.#show(next)
+    if (diffRows(this.shown, next).isSameOrder) this.#show(next)
     else if (this.#dragging) this.shown = heldBack(this.shown, next)
     else if (this.#composing) this.shown = inPlace(this.shown, next)
     else if (this.#isOwnChange || !this.#disturbs(next)) this.#show(next)
@@ -141,7 +149,7 @@ export class SteadyOrder {
     if (!busy || (this.#waitingSince !== null && now - this.#waitingSince >= WAIT_MAX_MS)) return false
     const anchor = this.anchor()
     const rows = this.#rows()
-    if (anchor === null || rows === null || !this.shown.some((item) => item.id === anchor)) return false
+    if (anchor === null || rows === null || this.index.get(anchor) === undefined) return false
     const usual = rows.querySelector<HTMLElement>('[data-item]')?.offsetHeight ?? 40
     const shift = shiftOf(this.shown, next, anchor, (id) => rowElement(rows, id)?.offsetHeight ?? usual)
     if (!shift.stays) return true
@@ -186,7 +194,7 @@ export function* rowsBelow(height: number, rows: HTMLElement): Generator<HTMLEle
 }
 
 /** Binary search for the first element that ends below `height`. */
-function firstBelow(height: number, all: ArrayLike<Element>): number {
+export function firstBelow(height: number, all: ArrayLike<Element>): number {
   let low = 0
   let high = all.length
   while (low < high) {

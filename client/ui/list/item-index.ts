@@ -1,0 +1,41 @@
+/** Lookups and counts over a list's items. Each new version of the list costs only as much as its changed items. */
+import { diffRows } from '../rows/diff.ts'
+import type { Item, ItemId } from '../../view.ts'
+
+export class ItemIndex {
+  #items: readonly Item[] = []
+  readonly #byId = new Map<ItemId, Item>()
+  readonly #pending = new Set<Item>()
+  #doneCount = 0
+
+  /** Updates the index to this version of the list. */
+  of(items: readonly Item[]): this {
+    if (items === this.#items) return this
+    const { removed, added } = diffRows(this.#items, items)
+    this.#items = items
+    for (const item of removed) {
+      this.#byId.delete(item.id)
+      this.#pending.delete(item)
+      if (item.done) this.#doneCount--
+    }
+    for (const item of added) {
+      this.#byId.set(item.id, item)
+      if (item.standing.is === 'pending') this.#pending.add(item)
+      if (item.done) this.#doneCount++
+    }
+    return this
+  }
+
+  get(id: ItemId): Item | undefined {
+    return this.#byId.get(id)
+  }
+
+  get doneCount(): number {
+    return this.#doneCount
+  }
+
+  /** The items with edits that are not agreed yet, in no particular order. */
+  get pending(): readonly Item[] {
+    return [...this.#pending]
+  }
+}
