@@ -33,6 +33,8 @@ export class Admission {
   #appended = new Map<string, number>()
   #editedBy: NodeId | null = null
   #isLevelNeeded = false
+  /** The index of the newest level entry that the scan has seen. */
+  #levelIndex: Index = 0
   /** For leader execution: the state after the whole log, and after this step's commands too, which the core may still reject. */
   #states: { readonly log: unknown; readonly turn: unknown } = { log: null, turn: null }
 
@@ -71,7 +73,8 @@ export class Admission {
     const stepSeqs = new Map<string, number>()
     const { lastApplied, completing } = this.#replica
     // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
-    const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm
+    // A follower may also apply a level entry of this term before the leader does (R23).
+    const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm && this.#levelIndex <= lastApplied
     // The leader may be another node of this tab than the one whose log is applied here.
     const isBehind = completing !== undefined && node.log.base.index > lastApplied
     const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
@@ -148,6 +151,7 @@ export class Admission {
       this.#term = node.currentTerm
       this.#appended = new Map()
       this.#isLevelNeeded = false
+      this.#levelIndex = 0
       this.#scanned = -1
     }
     const { lastApplied, completing } = this.#replica
@@ -156,6 +160,7 @@ export class Admission {
     // Entries that are gone from the log were applied.
     for (let index = Math.max(this.#scanned, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {
       const body = node.log.at(index)!.body
+      if (body.type === 'level') this.#levelIndex = index
       if (body.type !== 'command') continue
       const { session, seq } = body.command.header
       if (seq !== this.#last(session) + 1) continue

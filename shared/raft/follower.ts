@@ -17,9 +17,10 @@ export function hasConflictingLeader(node: RaftNode, { term, from }: Request): b
 /** Accepts the sender of a request from the current or a later term as leader (5.2), and resets the election timeout. */
 export function handleLeaderContact(turn: StepContext, { term, from: leader }: Request, matches: Matches): void {
   const { node, moment } = turn
+  const leaderDurable = node.role.name === 'follower' && term === node.currentTerm ? node.role.leaderDurable : 0
   becomeFollower(turn, term, leader)
   const deadline = freshDeadline(turn)
-  node.role = { name: 'follower', leader, heardAt: moment.now, reason: 'timeout', matches, deadline, graced: false }
+  node.role = { name: 'follower', leader, heardAt: moment.now, reason: 'timeout', matches, leaderDurable, deadline, graced: false }
 }
 
 /** Acknowledges that the logs match up to `matchIndex`. The reply is held until those entries are durable. */
@@ -28,8 +29,9 @@ export function acknowledge(turn: StepContext, asked: Request, matchIndex: Index
 }
 
 export function respond(turn: StepContext, { from: to, sentAt }: Request, result: AppendResult): void {
-  const { id: from, currentTerm: term, commitIndex, pace, rests } = turn.node
-  const message = { type: 'AppendEntriesReply', to, term, sentAt, commitIndex, result, pace, ...(rests ? { rests } : {}), from } as const
+  const { id: from, currentTerm: term, commitIndex, pace, rests, settings } = turn.node
+  const flags = { ...(rests ? { rests } : {}), ...(settings.followerCommit === true ? { counts: true } : {}) }
+  const message = { type: 'AppendEntriesReply', to, term, sentAt, commitIndex, result, pace, ...flags, from } as const
   if (result.success) sendWhenDurable(turn, message)
   else send(turn, message)
 }

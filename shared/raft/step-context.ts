@@ -65,7 +65,16 @@ export function becomeFollower(turn: StepContext, term: Term, leader: NodeId | n
   // Losing the leader ends idle mode immediately.
   if (leader === null) node.rests = false
   const waits = isAnew ? freshDeadline(turn) : node.role.deadline
-  node.role = { name: 'follower', leader, heardAt: -Infinity, reason: 'timeout', matches: [], deadline: waits, graced: false }
+  node.role = {
+    name: 'follower',
+    leader,
+    heardAt: -Infinity,
+    reason: 'timeout',
+    matches: [],
+    leaderDurable: 0,
+    deadline: waits,
+    graced: false,
+  }
 }
 
 /** Appends entries with the next index, the current term and a log time. Log time moves only with this leader's own clock (T1). */

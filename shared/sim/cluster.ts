@@ -31,6 +31,7 @@ export class Cluster implements PageOwner {
   profile: Profile
   /** The Raft settings of every node. Mutable, so that `calm` can restore normal timeouts. */
   readonly settings: { -readonly [K in keyof Settings]: Settings[K] }
+  readonly oldSettings: Cluster['settings']
   readonly network: SimulationNetwork
   readonly invariants: SafetyChecker
   readonly oracle: Oracle
@@ -48,6 +49,7 @@ export class Cluster implements PageOwner {
     this.transition = transition
     this.profile = profile
     this.settings = { ...profile.settings }
+    this.oldSettings = { ...profile.settings, followerCommit: false }
     this.prng = {
       clock: simulation.prng('clock'),
       disk: simulation.prng('disk'),
@@ -121,7 +123,7 @@ export class Cluster implements PageOwner {
   /** Ends network and disk faults, and restores the election timeout range so that votes stop splitting. */
   calm(): void {
     const { network, disk } = this.profile
-    this.settings.electionMax = TIMES.electionMax
+    this.settings.electionMax = this.oldSettings.electionMax = TIMES.electionMax
     this.profile = {
       ...this.profile,
       oldBuilds: 0,

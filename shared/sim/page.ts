@@ -56,6 +56,8 @@ export interface PageOwner {
   readonly simulation: Simulation
   readonly profile: Profile
   readonly settings: Settings
+  /** The settings of the pages that `Profile.oldCores` selects. */
+  readonly oldSettings?: Settings
   readonly network: Pick<SimulationNetwork, 'transport' | 'updateLinks'>
   readonly prng: { readonly clock: Prng; readonly disk: Prng }
   /** Called when a record is durable. `place` identifies the node's journal and its browser. */
@@ -126,11 +128,12 @@ export class SimPage implements Station {
       },
     }
     const { eagerLevel = Infinity, checksumEvery, sessions } = owner.profile
+    const isOldCore = simulation.prng(`core ${seat.name} ${seat.loads}`).chance(owner.profile.oldCores ?? 0)
     this.options = {
       tab: this.tab,
       room: ROOM,
       build: 'sim',
-      settings: owner.settings,
+      settings: (isOldCore ? owner.oldSettings : undefined) ?? owner.settings,
       replication: { levels: this.#build(), eagerLevel, checksumEvery, sessions },
       snapshotAfter: owner.profile.snapshotAfter,
       restAfter: owner.profile.restAfter,

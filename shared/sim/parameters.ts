@@ -89,6 +89,8 @@ export interface Profile {
   readonly copies: number
   /** In half of the pages, timers fire only at multiples of this. 0: all timers are on time. */
   readonly lag: Millis
+  /** The fraction of pages whose Raft core lacks `followerCommit`, like builds before protocol 9. */
+  readonly oldCores?: number
 }
 
 /** Default parameters: production limits, one build, and no moved or cloned profiles. */
@@ -112,6 +114,9 @@ export const FAR: Millis = 250
 
 /** Minimum flow-control windows to draw from. A few edits fill the small ones, which then grow. */
 export const WINDOWS = [200, 1_000, LIMITS.windowMin] as const
+
+/** Fractions to draw for `oldCores`. */
+export const OLD_CORES = [0, 0, 0.3, 0.6] as const
 
 export function drawProfile(prng: Prng): Profile {
   const machinesMax = prng.pick([1, 2, 3, 3, 4])
@@ -151,7 +156,7 @@ export function drawProfile(prng: Prng): Profile {
   const lag = prng.pick([0, 0, 0, LAG])
   const narrow = { ...later, settings: { ...later.settings, windowMin: prng.pick(WINDOWS) } }
   const restAfter = prng.pick([Infinity, 10_000, 300, 50])
-  return { ...(isFar ? withHighLatency(narrow) : narrow), lag, restAfter }
+  return { ...(isFar ? withHighLatency(narrow) : narrow), lag, restAfter, oldCores: prng.pick(OLD_CORES) }
 }
 
 /**

@@ -152,9 +152,13 @@ export class SafetyChecker {
     if (isElected) this.#elected(by, after)
     if (after.abstains && after.role.name === 'leader') this.#fail('who cannot apply leads nobody', `${after.id} in ${by.name}`)
     // Entries up to the log's base were checked before they went into the snapshot: see `#checkSnapshot`.
+    const known = this.lastCommitted
     for (let index = Math.max(before?.commitIndex ?? 0, after.log.base.index) + 1; index <= after.commitIndex; index++)
       this.#commit(after, index)
-    if (after.role.name === 'leader' && before !== null && after.commitIndex > before.commitIndex) this.#checkQuorum(after)
+    if (before === null || after.commitIndex <= before.commitIndex) return
+    if (after.role.name === 'leader') this.#checkQuorum(after, configurationOf(after))
+    // A follower that is the first to commit an entry counts with a committed configuration (R23).
+    else if (after.commitIndex > known) this.#checkQuorum(after, this.#configuration)
   }
 
   #checkEntries(before: RaftNode | null, { id, log }: RaftNode): void {
@@ -234,11 +238,10 @@ export class SafetyChecker {
     this.#configuration = next
   }
 
-  /** Checks that a leader's commit index is on the disks of a majority of its configuration. */
-  #checkQuorum(leader: RaftNode): void {
-    const { commitIndex, log, id } = leader
+  /** Checks that a node's commit index is on the disks of a majority of this configuration. */
+  #checkQuorum({ commitIndex, log, id }: RaftNode, configuration: Configuration): void {
     const entry = { index: commitIndex, term: log.termAt(commitIndex)! }
-    if (isQuorum(configurationOf(leader), (voter) => this.journals.has(voter, entry))) return
+    if (isQuorum(configuration, (voter) => this.journals.has(voter, entry))) return
     this.#fail('committed on a quorum', `${id} counts ${commitIndex} of term ${entry.term} as committed`)
   }
 

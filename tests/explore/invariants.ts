@@ -92,12 +92,14 @@ function checkNewLeader({ id, currentTerm, log }: RaftNode, { led, agreed }: Sta
   return led | (1 << currentTerm)
 }
 
-/** Checks that what a leader commits is on the disks of a majority of its configuration. */
-export function checkCommitQuorum(before: RaftNode, after: RaftNode, places: readonly Place[]): void {
-  if (after.role.name !== 'leader' || after.commitIndex === before.commitIndex) return
+/** Checks that what a leader commits, or a follower before anybody else (R23), is on the disks of a majority of its configuration. */
+export function checkCommitQuorum(before: RaftNode, after: RaftNode, places: readonly Place[], { agreed }: StateHistory): void {
+  const leads = after.role.name === 'leader'
+  if (after.commitIndex <= (leads ? before.commitIndex : agreed.length)) return
+  const configuration = leads ? configurationOf(after) : after.configurations[0]!.configuration
   const term = after.log.termAt(after.commitIndex)
   const has = (id: NodeId): boolean => places.find((place) => place.id === id)!.disk.durable.entries[after.commitIndex - 1]?.term === term
-  if (!isQuorum(configurationOf(after), has))
+  if (!isQuorum(configuration, has))
     throw new InvariantViolation(`${after.id} commits entry ${after.commitIndex}, which no majority has stored`)
 }
 

@@ -9,6 +9,7 @@
  * - A leader's reads, and when it last sent anything. Models have no reads.
  * - When an idle period ended. A reply came either immediately or, after a silence, never.
  * - `matches` in messages and followers, which is only for display.
+ * - A follower's `leaderDurable` once it is committed, and `counts` in replies, which is the same in all of them.
  * - `handedOut`, which equals `commitIndex` after every step, and `lastApplied`, which is unused. Save numbers matter only relative to each
  * other, so they are written relative to the newest.
  * - The log that the newest save covers. The core only checks whether it is the current one, and where the two diverge.
@@ -116,17 +117,17 @@ export class Keys {
     return `${rest}${currentTerm}${nodeKey(name, votedFor)}${commitIndex}${this.#entries(log.slice(1), name)}${placed}${known}${this.#role(core, name)}`
   }
 
-  #role({ role }: RaftNode, name: Naming): string {
-    if (role.name === 'follower') return `f${nodeKey(name, role.leader)}`
+  #role({ role, commitIndex }: RaftNode, name: Naming): string {
+    if (role.name === 'follower') return `f${nodeKey(name, role.leader)}${role.leaderDurable > commitIndex ? role.leaderDurable : ''}`
     if (role.name !== 'leader')
       return `${role.name[0]}${[...role.granted]
         .map((id) => name.get(id)!)
         .sort()
         .join('')}`
     const members = [...role.progress].map(
-      ([id, { matchIndex, nextIndex, state, flow, ackedSentAt, commitSent, overtaken, since, departing, rests }]) => {
+      ([id, { matchIndex, nextIndex, state, flow, ackedSentAt, commitSent, overtaken, since, departing, rests, counts }]) => {
         const underWay = flow.underWay.map(({ last }) => last)
-        return `${name.get(id)}${matchIndex},${nextIndex}${state[0]}${underWay.join('+')},${ackedSentAt},${commitSent},${overtaken},${since},${departing ? `${departing.index},${departing.until}` : ''}${rests ? 'z' : ''}`
+        return `${name.get(id)}${matchIndex},${nextIndex}${state[0]}${underWay.join('+')},${ackedSentAt},${commitSent},${overtaken},${since},${departing ? `${departing.index},${departing.until}` : ''}${rests ? 'z' : ''}${counts === true ? 'c' : ''}`
       },
     )
     return `l${members.sort().join(';')}${role.transfer ? `t${nodeKey(name, role.transfer.to)}${role.transfer.asked}` : ''}`
@@ -140,7 +141,7 @@ export class Keys {
       case 'RequestVoteReply':
         return `${message.preVote ? 'p' : 'v'}${head},${message.asked}${message.granted ? '+' : '-'}`
       case 'AppendEntries':
-        return `${message.quiet ? 'Q' : 'A'}${head},${message.prevLogIndex},${message.prevLogTerm},${message.leaderCommit},${message.sentAt}${message.rests === true ? 'z' : ''}${this.#entries(message.entries, name)}`
+        return `${message.quiet ? 'Q' : 'A'}${head},${message.prevLogIndex},${message.prevLogTerm},${message.leaderCommit},${message.leaderDurable ?? ''},${message.sentAt}${message.rests === true ? 'z' : ''}${this.#entries(message.entries, name)}`
       case 'AppendEntriesReply': {
         const { result } = message
         const outcome = result.success ? `+${result.matchIndex}` : `-${result.prevLogIndex},${result.hintIndex},${result.hintTerm}`

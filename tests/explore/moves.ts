@@ -185,7 +185,7 @@ export class Moves {
     if (input.type === 'change' && core.log === before.log) return false
     draft.places[at] = after
     if (core.log !== before.log && this.#invariants === 'all') checkLogMatching(core, draft.places)
-    if (this.#invariants === 'all') checkCommitQuorum(before, core, draft.places)
+    if (this.#invariants === 'all') checkCommitQuorum(before, core, draft.places, draft.past)
     if (this.#invariants !== 'none') draft.past = observeStep(before, core, draft.past)
     draft.places[at] = waiting
     this.#send(draft, leaving)

@@ -301,4 +301,20 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     moves: 15,
   },
   ...IDLE_RULES,
+  {
+    rule: 'a follower counts itself only for what is durable',
+    model: 'a follower commits first, and another node is elected',
+    patches: [inFile('replication')('node.saves.durable.lastIndex', 'node.log.lastIndex', 'commitAsFollower')],
+    invariants: 'harm',
+    invariant: /Leader Completeness/,
+    moves: 11,
+  },
+  {
+    rule: 'a leader reports only what is durable',
+    model: 'a follower commits first, while the leader removes voters',
+    patches: [inFile('replication')('node.saves.durable.lastIndex', 'node.log.lastIndex', 'committableBy')],
+    invariants: 'all',
+    invariant: /which no majority has stored/,
+    moves: 3,
+  },
 ]

@@ -161,7 +161,8 @@ function anyAppend(prng: Prng): AppendEntries {
   const matches = [...new Set(times(prng.below(6), () => anyId(prng)))].map((node) => [node, number(prng)] as const)
   const where = { from: anyId(prng), to: anyId(prng), term, prevLogIndex, prevLogTerm, entries, leaderCommit: number(prng) }
   const rest = { sentAt: millis(prng), matches, pace: number(prng), quiet: entries.length === 0 && bool(prng) }
-  return { type: 'AppendEntries', ...where, ...rest, ...(bool(prng) ? { rests: true } : {}) }
+  const durable = where.leaderCommit < 2 ** 32 && bool(prng) ? { leaderDurable: where.leaderCommit + 1 + prng.below(300) } : {}
+  return { type: 'AppendEntries', ...where, ...rest, ...durable, ...(bool(prng) ? { rests: true } : {}) }
 }
 
 function anyReply(prng: Prng): AppendEntriesReply {
@@ -169,7 +170,14 @@ function anyReply(prng: Prng): AppendEntriesReply {
   const hint = { prevLogIndex, hintIndex: Math.floor(prng.next() * (prevLogIndex + 1)), hintTerm: number(prng) }
   const result = bool(prng) ? ({ success: true, matchIndex: number(prng) } as const) : ({ success: false, ...hint } as const)
   const rest = { sentAt: millis(prng), commitIndex: number(prng), result, pace: number(prng), ...(bool(prng) ? { rests: true } : {}) }
-  return { type: 'AppendEntriesReply', from: anyId(prng), to: anyId(prng), term: number(prng), ...rest }
+  return {
+    type: 'AppendEntriesReply',
+    from: anyId(prng),
+    to: anyId(prng),
+    term: number(prng),
+    ...rest,
+    ...(bool(prng) ? { counts: true } : {}),
+  }
 }
 
 export function anyMessage(prng: Prng): Message {

@@ -103,6 +103,14 @@ describe('C2: command admission on the leader', () => {
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['busy'])
   })
 
+  test('R23: answers busy instead of invalid until the leader has applied a level entry, which a follower may apply first', () => {
+    const level: Entry = { index: 2, term: 1, time: 0, body: { type: 'level', level: 2 } }
+    const node = { ...leader(1), log: Log.of([entry(1, command('a', 1)), level]) }
+    const reasonAt = (lastApplied: number): string | undefined =>
+      admission({ a: 1 }, lastApplied).admit(node, [proposal(command('b', 1, Uint8Array.of(0)))]).refusals[0]?.refusal.reason
+    expect([reasonAt(1), reasonAt(2)]).toEqual(['busy', 'invalid'])
+  })
+
   test('passes inputs through unchecked on a node that is not the leader', () => {
     const follower = start('F', NOTHING_DURABLE, ROOMY, { now: 0, random: 0 })
     const inputs = [proposal(command('a', 9))]

@@ -4,8 +4,7 @@ import type { Mutant } from './mutant.ts'
 
 const replication = inFile('replication')
 
-const TELLS =
-  'if (isTold && Math.min(node.commitIndex, maxCommitToSend(known)) > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
+const TELLS = 'if (isTold && committable > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
 const AHEAD = 'return matchIndex < overtaken ? 0 : nextIndex - 1'
 const ANSWERS = 'if (!append.quiet) acknowledge(turn, append, matchIndex)'
 const QUIET = "return state === 'stream' && departing === null"
@@ -14,7 +13,7 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index is sent with the next heartbeat only',
     'ours',
-    replication(TELLS, 'void [isTold, known, maxCommitToSend, isQuiet]', 'replicate'),
+    replication(TELLS, 'void [isTold, known, committable, isQuiet]', 'replicate'),
   ),
   mutant(
     'a commit index is sent before an entry can carry it',
@@ -74,5 +73,55 @@ export const COMMIT_INDEX: readonly Mutant[] = [
     'a node that is about to be removed does not answer a commit index',
     'ours',
     replication(QUIET, "void departing\n  return state === 'stream'", 'isQuiet'),
+  ),
+  mutant(
+    'follower commit: the leader reports entries that it has not saved',
+    'ours',
+    replication('node.saves.durable.lastIndex', 'node.log.lastIndex', 'committableBy'),
+  ),
+  mutant(
+    'follower commit: the follower counts entries that it has not saved',
+    'ours',
+    replication('node.saves.durable.lastIndex', 'node.log.lastIndex', 'commitAsFollower'),
+  ),
+  mutant(
+    'follower commit: an entry of an older term is counted (5.4.2)',
+    'ours',
+    replication(' && node.log.termAt(stored) === node.currentTerm', '', 'commitAsFollower'),
+  ),
+  mutant(
+    'follower commit: two nodes count as a majority of any number of voters',
+    'ours',
+    replication('isQuorum(inForce, (voter) => voter === node.id || voter === member)', 'isQuorum(inForce, () => true)', 'committableBy'),
+  ),
+  mutant(
+    'follower commit: an uncommitted configuration is counted with',
+    'ours',
+    replication('isChangeInFlight(node)', '(isChangeInFlight(node) && false)', 'committableBy'),
+  ),
+  mutant(
+    'follower commit: a leader whose reads do not wait reports its durable index',
+    'ours',
+    replication(' || node.settings.followerCommit !== true', '', 'committableBy'),
+  ),
+  mutant(
+    'follower commit: a member of an older build is not sent the commit index',
+    'ours',
+    replication('counts !== true ||', '(counts !== true && false) ||', 'committableBy'),
+  ),
+  mutant(
+    "follower commit: the previous leader's durable index is kept",
+    'ours',
+    inFile('follower')(' && term === node.currentTerm', '', 'handleLeaderContact'),
+  ),
+  mutant(
+    'follower commit: a command of a level that only a follower has applied is refused as invalid',
+    'ours',
+    inFile('admission')(' && this.#levelIndex <= lastApplied', '', 'admit'),
+  ),
+  mutant(
+    'follower commit: a read does not wait for what a follower may have committed',
+    'ours',
+    inFile('reads')('if (node.commitIndex < round.awaitedIndex) return', '', 'endRound'),
   ),
 ]

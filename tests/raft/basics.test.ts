@@ -86,8 +86,11 @@ describe('basic statements about Raft', () => {
     expect(cluster.ids.map((id) => cluster.applied(id))).toEqual([['milk'], ['milk'], ['milk']])
   })
 
-  test('P6 R5: an entry is applied only once a majority has it, first by the leader and then by the followers', () => {
-    const cluster = Cluster.of('A', 'B', 'C').timeout('A').settle().propose('A', 'milk')
+  test('P6 R5: without R23, an entry is applied once a majority has it, first by the leader and then by the followers', () => {
+    const cluster = Cluster.with(['A', 'B', 'C'], { settings: { followerCommit: false } })
+      .timeout('A')
+      .settle()
+      .propose('A', 'milk')
     const applied = (): readonly (readonly string[])[] => cluster.ids.map((id) => cluster.applied(id))
     expect(applied()).toEqual([[], [], []])
     cluster.deliver({ to: 'B' })

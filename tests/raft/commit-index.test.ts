@@ -1,4 +1,4 @@
-/** How followers learn what is committed. */
+/** How members learn what is committed if they do not count for themselves (R23): learners, older builds, and all among five voters. */
 import { describe, expect, test } from 'vitest'
 import type { AppendEntriesReply, Message } from '../../shared/raft/messages.ts'
 import type { Progress, RaftNode } from '../../shared/raft/node.ts'
@@ -15,7 +15,7 @@ const progressOf = (cluster: Cluster, member: string): Progress => (cluster.node
 
 /** A leads, and an entry is in flight to both followers. */
 const proposed = (): Cluster =>
-  Cluster.of(...ABC)
+  Cluster.with(ABC, { settings: { followerCommit: false } })
     .timeout('A')
     .settle()
     .propose('A', 'milk')

@@ -133,7 +133,7 @@ describe('leaving idle mode', () => {
   test('E29: the first entry after an idle period is streamed without a probe', () => {
     const cluster = idleCluster().pass(IDLE_HEARTBEAT - 200)
     const since = cluster.now
-    cluster.advance(1).propose('A', 'x')
+    cluster.advance(1).slow('A').propose('A', 'x')
     expect(appendsSince(cluster, since).map(({ entries }) => entries.length)).toEqual([1, 1])
   })
 

@@ -120,7 +120,7 @@ describe('linearizable reads', () => {
   })
 
   test("Q5: a follower answers a read only once it has applied the leader's read index", () => {
-    const cluster = withLeader().propose('A', 'one').deliver().deliver({ to: 'A' }).drop().advance(1).act('C', read(1))
+    const cluster = withLeader().slow('A').propose('A', 'one').deliver().deliver({ to: 'A' }).drop().advance(1).act('C', read(1))
     cluster.deliver().deliver({ to: 'B' }).deliver({ from: 'B' }).deliver({ type: 'ReadIndexReply' })
     expect([cluster.node('A').commitIndex, cluster.node('C').commitIndex]).toEqual([2, 1])
     expect(cluster.reads('C').size, 'it does not know that more is committed').toBe(0)
@@ -188,7 +188,7 @@ describe('linearizable reads', () => {
 
   test('Q6 T5: no timer is set for the next read round while one is in flight', () => {
     const asked = { node: 'B', id: 1 }
-    const round = { sentAt: 5, confirmedBy: new Set<string>(), reads: [asked] }
+    const round = { sentAt: 5, confirmedBy: new Set<string>(), awaitedIndex: 0, reads: [asked] }
     expect(nextRoundAt({ gathering: [asked], round, sentAt: 5 })).toBe(Infinity)
     expect(nextRoundAt({ gathering: [asked], round: null, sentAt: 5 })).toBe(6)
   })

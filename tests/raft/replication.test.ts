@@ -123,6 +123,7 @@ describe('§5.3 log replication, leader', () => {
     const cluster = Cluster.of(...ABC)
       .timeout('A')
       .settle()
+      .slow('A')
       .propose('A', 'milk')
     expect(cluster.messages({ to: 'B' })).toMatchObject([{ prevLogIndex: 1, prevLogTerm: 1, entries: [{ index: 2, term: 1 }] }])
   })
@@ -257,7 +258,7 @@ describe('§5.3 log replication, leader', () => {
       .settle()
     const saves = cluster.saves.length
     const proposals = Array.from({ length: 20 }, (_, at) => ({ type: 'proposal', commands: [cluster.command('A', `${at}`)] }) as const)
-    cluster.act('A', ...proposals)
+    cluster.slow('A').act('A', ...proposals)
     expect(cluster.messages({ to: 'B' })).toMatchObject([{ entries: { length: 20 } }])
     expect(cluster.saves.slice(saves)).toMatchObject([{ id: 'A', save: { entries: { length: 20 } } }])
   })

@@ -39,7 +39,7 @@ export function play(scene: string): string {
   return `${played.join('\n').trimEnd()}\n`
 }
 
-/** `voters n1 n2 n3[, learners n4][, strangers n5][, no pre-vote][, 2 in flight][, 64 bytes][, 3 uncommitted][, 9 bytes a chunk][, a tail of 2][, a window of 400]`. */
+/** `voters n1 n2 n3[, learners n4][, strangers n5][, no pre-vote][, followers commit][, 2 in flight][, 64 bytes][, 3 uncommitted][, 9 bytes a chunk][, a tail of 2][, a window of 400]`. */
 function createCluster(command: string): Cluster {
   const [head = '', ...more] = command.split(/,\s*/)
   const [word, ...voters] = names(head)
@@ -53,6 +53,7 @@ function createCluster(command: string): Cluster {
   const [chunk, tail, window] = [number('bytes a chunk'), after('a tail of '), after('a window of ')]
   const [inFlight, bytes, uncommitted] = [number('in flight'), number('bytes'), number('uncommitted')]
   const settings: Partial<Settings> = {
+    followerCommit: more.includes('followers commit'),
     ...(more.includes('no pre-vote') ? { preVote: false } : {}),
     ...(inFlight === null ? {} : { appendsInFlight: inFlight }),
     ...(bytes === null ? {} : { appendBytes: bytes }),

@@ -157,5 +157,7 @@ export const FOLLOWING = {
   matchIndex: new Map<Id, number>(),
   departing: new Set<Id>(),
   handingTo: null,
-  asked: new Map<string, { readonly after: number; readonly vouched: ReadonlySet<Id> }>(),
+  leaderDurable: 0,
+  durableSent: 0,
+  asked: new Map<string, { readonly after: number; readonly vouched: ReadonlySet<Id>; readonly awaited: number }>(),
 } as const

@@ -34,6 +34,7 @@ export function explainStep(actor: Actor, step: Stepped): void {
   for (const input of step.inputs) handleInput(context, input)
   campaign(context)
   explainLeadership(context)
+  explainFollowerCommit(context)
   confirmOwnReads(context)
   for (const { message } of step.sent) explainSent(context, message)
   actor.take(outcome.answer, { unexplained: context.replies })
@@ -251,6 +252,11 @@ function explainLeadership(context: StepContext): void {
   if (actor.server.role === 'leader' && after.commitIndex > actor.server.commitIndex) {
     actor.take(replication.advanceCommitIndex, { to: after.commitIndex })
   }
+}
+
+function explainFollowerCommit({ actor, step: { after } }: StepContext): void {
+  const { leaderDurable, commitIndex } = actor.server
+  if (leaderDurable > commitIndex && after.commitIndex > commitIndex) actor.take(replication.commitAsFollower, { to: after.commitIndex })
 }
 
 /** Explains local reads that the leader confirmed without a ReadIndexReply. */

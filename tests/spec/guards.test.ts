@@ -95,6 +95,15 @@ function replication(): void {
   append('leaderCommit is no more than it knows committed', appends('n1', 'n2', 2, '6@2', [], 7))
   const quiet = { message: { ...appends('n1', 'n2', 2, '6@2', [], 6), quiet: true }, mayEndWith: null }
   row(R.appendEntries, 'quiet is only what tells a commit index to one that stays', quiet, 'n1', { departing: new Set(['n2']) })
+  const durable = (guard: string, leaderDurable: number, change: Partial<Server> = {}): void =>
+    row(R.appendEntries, guard, { message: { ...appends('n1', 'n2', 2, '6@2', [], 5), leaderDurable }, mayEndWith: null }, 'n1', change)
+  durable('leaderDurable is durable on the leader', 7, { log: [...LOG, EDIT] })
+  durable('leaderDurable is sent only under a committed configuration', 6, { commitIndex: 5 })
+  const four = { log: [...LOG, entry(2, configuration('n1 n2 n3 n4'))], commitIndex: 7 }
+  durable('leaderDurable is sent only to a member that forms a majority with the leader', 6, four)
+  row(R.commitAsFollower, 'the leader of this term reported the entry as durable', { to: 6 }, 'n2', { leaderDurable: 5 })
+  row(R.commitAsFollower, 'the entry is of the current term (5.4.2)', { to: 1 }, 'n2', { leaderDurable: 6 })
+  row(R.commitAsFollower, 'the entry is durable here', { to: 7 }, 'n2', { leaderDurable: 7, log: [...LOG, EDIT] })
   row(R.followLeader, 'the term is the current one', appends('n1', 'n2', 1, '6@2', [], 6), 'n2')
   row(R.followLeader, 'the receiver does not lead this very term', appends('n2', 'n1', 2, '6@2', [], 6))
   const accept = (guard: string, append: AppendEntries, matchIndex: number): void =>
@@ -129,7 +138,9 @@ function reads(): void {
   const ack = acks(appends('n1', 'n2', 2, '6@2', [], 6), 6)
   row(Q.countReadAck, 'it leads the term of the answer', { ...ack, term: 1 })
   row(Q.countReadAck, 'a refusal may be of an older term', refuses(appends('n1', 'n2', 2, '6@2', [], 6), 2, '5@2'))
-  const asked = (...by: readonly string[]): Partial<Server> => ({ asked: new Map([['n3 1', { after: 0, vouched: new Set(by) }]]) })
+  const asked = (...by: readonly string[]): Partial<Server> => ({
+    asked: new Map([['n3 1', { after: 0, vouched: new Set(by), awaited: 6 }]]),
+  })
   const confirm = (guard: string, change: Partial<Server>, index = 6, node = 'n1'): void =>
     row(Q.confirmRead, guard, { node: 'n3', id: 1, index }, node, change)
   confirm('it leads', asked('n2'), 6, 'n2')
@@ -138,6 +149,7 @@ function reads(): void {
   confirm('it committed an entry of its own term before', { ...asked('n2'), commitIndex: 1 })
   confirm('it tells what it knows committed', asked('n2'), 5)
   confirm('a majority of the voters in force vouches for it, itself only if it votes', asked('n9'))
+  confirm('it has committed all that a follower could commit when the read arrived', { ...asked('n2'), commitIndex: 5 }, 5)
   row(Q.handleReadIndexReply, 'a client asked it', { id: 9, index: 6 }, 'n2')
   const confirmed = new Set(['1 5'])
   const simulation: Cluster = { ...cluster, reads: new Map([['n2 1', 6]]) }

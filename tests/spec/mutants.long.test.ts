@@ -31,6 +31,8 @@ const EXPECTED_GUARDS: Readonly<Record<string, readonly string[]>> = {
   'an answer to a message from before the read confirms it': [UNCONFIRMED_READ],
   'a leader answers reads before it committed an entry of its term': ['ConfirmRead: it committed an entry of its own term before'],
   'a follower answers reads from its own commit index': ['ConfirmRead: it leads'],
+  'follower commit: the leader reports entries that it has not saved': ['AppendEntries: leaderDurable is durable on the leader'],
+  'follower commit: the follower counts entries that it has not saved': ['CommitAsFollower: the entry is durable here'],
 }
 
 describe('the specification checker on mutants', () => {

@@ -25,7 +25,7 @@ export const sendReadIndex = action<ReadIndex>('SendReadIndex', {
 /** The leader registers a read. Only messages sent from now on can confirm it. */
 export const gatherRead = action<Read>('GatherRead', { 'it leads': ({ server }) => server.role === 'leader' }, ({ server }, read) => {
   if (server.asked.has(keyOf(read))) return {}
-  return { asked: new Map(server.asked).set(keyOf(read), { after: server.sentAt, vouched: new Set() }) }
+  return { asked: new Map(server.asked).set(keyOf(read), { after: server.sentAt, vouched: new Set(), awaited: server.durableSent }) }
 })
 
 /**
@@ -39,8 +39,8 @@ export const countReadAck = action<AppendEntriesReply>(
     'a refusal may be of an older term': (_, { result }) => result.success,
   },
   ({ server }, { from, sentAt }) => {
-    const later = [...server.asked].map(([key, { after, vouched }]) => {
-      return [key, { after, vouched: sentAt > after ? new Set(vouched).add(from) : vouched }] as const
+    const later = [...server.asked].map(([key, { after, vouched, awaited }]) => {
+      return [key, { after, awaited, vouched: sentAt > after ? new Set(vouched).add(from) : vouched }] as const
     })
     return { asked: new Map(later) }
   },
@@ -61,6 +61,8 @@ export const confirmRead = action<Confirmation>(
     'it tells what it knows committed': ({ server }, { index }) => index === server.commitIndex,
     'a majority of the voters in force vouches for it, itself only if it votes': ({ server }, read) =>
       isMajority(configurationOf(server), (voter) => voter === server.id || server.asked.get(keyOf(read))!.vouched.has(voter)),
+    'it has committed all that a follower could commit when the read arrived': ({ server }, read) =>
+      server.commitIndex >= server.asked.get(keyOf(read))!.awaited,
   },
   ({ server }, read) => {
     const asked = new Map(server.asked)

@@ -2,7 +2,7 @@
 import { action } from './action.ts'
 import type { ActionContext } from './action.ts'
 import { FOLLOWING } from './elections.ts'
-import { areEqual, configurationOf, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
+import { areEqual, configurationOf, inForce, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
 import type { AppendEntries, AppendEntriesReply, Entries, Entry, Id, InstallSnapshot, Server } from './state.ts'
 
 export const clientRequest = action<{ readonly entry: Entry; readonly command: string }>(
@@ -50,8 +50,17 @@ export const appendEntries = action<Append>(
     'leaderCommit is no more than it knows committed': ({ server }, { message }) => message.leaderCommit <= server.commitIndex,
     'quiet is only what tells a commit index to one that stays': ({ server }, { message }) =>
       !message.quiet || (message.entries.length === 0 && !server.departing.has(message.to)),
+    'leaderDurable is durable on the leader': ({ server }, { message: { leaderDurable } }) =>
+      leaderDurable === undefined || isDurable(server, leaderDurable),
+    'leaderDurable is sent only under a committed configuration': ({ server }, { message }) =>
+      message.leaderDurable === undefined || inForce(server.log).index <= server.commitIndex,
+    'leaderDurable is sent only to a member that forms a majority with the leader': ({ server }, { message }) =>
+      message.leaderDurable === undefined || isMajority(configurationOf(server), (voter) => voter === server.id || voter === message.to),
   },
-  ({ server }, { message }) => ({ sentAt: Math.max(server.sentAt, message.sentAt) }),
+  ({ server }, { message }) => ({
+    sentAt: Math.max(server.sentAt, message.sentAt),
+    durableSent: Math.max(server.durableSent, message.leaderDurable ?? 0),
+  }),
 )
 
 /** Accepts the sender of a request in the current term as leader, whether or not its entries match (5.2). */
@@ -61,7 +70,7 @@ export const followLeader = action<AppendEntries | InstallSnapshot>(
     'the term is the current one': ({ server }, { term }) => term === server.currentTerm,
     'the receiver does not lead this very term': ({ server }) => server.role !== 'leader',
   },
-  (_, { from }) => ({ ...FOLLOWING, leader: from }),
+  ({ server }, { from }) => ({ ...FOLLOWING, leader: from, leaderDurable: server.leaderDurable }),
 )
 
 interface Answered<R> {
@@ -85,7 +94,8 @@ export const acceptEntries = action<Answered<Success>>(
   ({ server }, { append }) => {
     const verified = append.prevLogIndex + append.entries.length
     const commitIndex = Math.max(server.commitIndex, Math.min(append.leaderCommit, verified))
-    return { log: merge(server.log, append), commitIndex }
+    const leaderDurable = Math.max(server.leaderDurable, Math.min(append.leaderDurable ?? 0, verified))
+    return { log: merge(server.log, append), commitIndex, leaderDurable }
   },
 )
 
@@ -120,6 +130,17 @@ export const advanceCommitIndex = action<{ readonly to: number }>(
       isMajority(configurationOf(server), (voter) =>
         voter === server.id ? isDurable(server, to) : (server.matchIndex.get(voter) ?? 0) >= to,
       ),
+  },
+  (_, { to }) => ({ commitIndex: to }),
+)
+
+/** R23: the leader and this follower are a majority, and both have stored the entry. */
+export const commitAsFollower = action<{ readonly to: number }>(
+  'CommitAsFollower',
+  {
+    'the leader of this term reported the entry as durable': ({ server }, { to }) => to <= server.leaderDurable,
+    'the entry is of the current term (5.4.2)': ({ server }, { to }) => termAt(server.log, to) === server.currentTerm,
+    'the entry is durable here': ({ server }, { to }) => isDurable(server, to),
   },
   (_, { to }) => ({ commitIndex: to }),
 )

@@ -49,6 +49,8 @@ export type AppendEntries = Addressed & {
   readonly prevLogTerm: number
   readonly entries: Entries
   readonly leaderCommit: number
+  /** The leader's log is durable up to here, and the leader and the receiver are a majority (R23). */
+  readonly leaderDurable?: number | undefined
   /** The send time by the leader's clock. The reply echoes it. */
   readonly sentAt: number
   /** A follower that accepts a quiet message does not reply. */
@@ -122,6 +124,10 @@ export interface Server extends Stored {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly leader: Id | null
   readonly commitIndex: number
+  /** Used only by a follower: the highest verified `leaderDurable` of this term. */
+  readonly leaderDurable: number
+  /** Used only by a leader: the highest `leaderDurable` that it has sent. */
+  readonly durableSent: number
   /** The last index given to the state machine. */
   readonly applied: number
   /** The last index that the state machine has applied. */
@@ -135,8 +141,11 @@ export interface Server extends Stored {
   readonly handingTo: Id | null
   /** When the server last sent AppendEntries. */
   readonly sentAt: number
-  /** A leader's pending reads, by node and id: the last send time before the read arrived, and the members that have confirmed it since. */
-  readonly asked: ReadonlyMap<string, { readonly after: number; readonly vouched: ReadonlySet<Id> }>
+  /**
+   * A leader's pending reads, by node and id: the last send time before the read arrived, the members that have confirmed it since, and
+   * `durableSent` at its arrival.
+   */
+  readonly asked: ReadonlyMap<string, { readonly after: number; readonly vouched: ReadonlySet<Id>; readonly awaited: number }>
   /** Local reads, each with its confirmed index. */
   readonly confirmed: ReadonlySet<string>
   /** Uses pre-vote (dissertation 9.6). */
@@ -248,7 +257,7 @@ function contentOf(message: Message): string {
     case 'RequestVoteReply':
       return `${message.preVote} ${message.granted} ${message.asked}`
     case 'AppendEntries':
-      return `${message.quiet ? 'quiet ' : ''}${message.sentAt} ${message.prevLogIndex} ${message.prevLogTerm} ${message.leaderCommit} ${message.entries.map(({ term, body }) => `${term} ${body}`).join(' ')}`
+      return `${message.quiet ? 'quiet ' : ''}${message.sentAt} ${message.prevLogIndex} ${message.prevLogTerm} ${message.leaderCommit} ${message.leaderDurable ?? 0} ${message.entries.map(({ term, body }) => `${term} ${body}`).join(' ')}`
     case 'AppendEntriesReply': {
       const { sentAt, commitIndex, result } = message
       const { success } = result

@@ -74,10 +74,13 @@ export class Invariants {
 
   #checkCommits(before: RaftNode, after: RaftNode, disk: (id: NodeId) => Durable): void {
     if (after.commitIndex === before.commitIndex) return
+    const isFirst = after.commitIndex > this.#lastCommitted
     for (const entry of after.log.slice(before.commitIndex + 1, after.commitIndex)) this.#recordCommitted(entry)
-    if (after.role.name !== 'leader') return
+    const hasCounted = after.role.name === 'follower' && isFirst && after.commitIndex <= after.role.leaderDurable
+    if (after.role.name !== 'leader' && !hasCounted) return
     const { term } = after.log.at(after.commitIndex)!
-    const stored = isQuorum(configurationOf(after), (id) => isStored(disk(id), after.commitIndex, term))
+    const { configuration } = hasCounted ? after.configurations[0]! : { configuration: configurationOf(after) }
+    const stored = isQuorum(configuration, (id) => isStored(disk(id), after.commitIndex, term))
     assert(stored, `entry ${after.commitIndex} is durable on a majority before ${after.id} calls it committed`)
   }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { LIMITS } from '../../shared/limits.ts'
 import type { Message } from '../../shared/raft/messages.ts'
-import { decodeMessage, encodeMessage } from '../../shared/wire/messages.ts'
+import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 import { APPEND, command, entry, MESSAGES, member } from './samples.ts'
 
@@ -22,6 +22,7 @@ const VOTE = sample('RequestVote by timeout')
 const LEAVING = sample('Farewell of a leader')
 const CHUNK = sample('InstallSnapshot, a chunk')
 const REFUSED_APPEND = sample('AppendEntriesReply, rejected with a hint')
+const COUNTING = { ...REFUSED_APPEND, counts: true }
 const ENTRY = (k: number, field: number): number[] => [8, k, field]
 
 describe('message validation', () => {
@@ -49,8 +50,11 @@ describe('message validation', () => {
     ['a trailing quiet flag that is false', sample('AppendEntries, quiet'), [11], false, 'quiet: not true'],
     ['entries and the quiet flag', { ...APPEND, quiet: true }, [11], true, 'quiet: with entries'],
     ['a numeric rests flag', sample('AppendEntries at rest'), [12], 1, 'rests: not true'],
-    ['a field after prevLogTime', { ...APPEND, prevLogTime: 5 }, [14], 1, 'AppendEntries: has 15 fields, not 11'],
-    ['a field after the rests flag of a reply', sample('AppendEntriesReply at rest'), [9], 1, 'AppendEntriesReply: has 10 fields, not 8'],
+    ['a field after leaderDurable', { ...APPEND, leaderDurable: 500 }, [15], 1, 'AppendEntries: has 16 fields, not 11'],
+    ['a leaderDurable that does not exceed leaderCommit', { ...APPEND, leaderDurable: 500 }, [14], 0, 'leaderDurable: zero'],
+    ['a trailing prevLogTime that is null', { ...APPEND, prevLogTime: 5 }, [13], null, 'prevLogTime: not a whole number in range'],
+    ['a numeric counts flag', sample('AppendEntriesReply at rest'), [9], 1, 'counts: not true'],
+    ['a field after the counts flag', COUNTING, [10], 1, 'AppendEntriesReply: has 11 fields, not 8'],
     ['an incomplete pair in matches', APPEND, [9], ['a'], 'matches: not pairs'],
     ['a node that matches twice', APPEND, [9], ['a', 1, 'a', 2], 'matches: names a node twice'],
     ['a hint index beyond prevLogIndex', REFUSED_APPEND, [6, 1], 10, 'result.hintIndex: after prevLogIndex'],
@@ -155,4 +159,19 @@ describe('message validation', () => {
       'packed entries follow each other',
     )
   })
+})
+
+test('R23: leaderDurable and counts match their golden bytes, and are left out for protocol 8', () => {
+  const addressed = { from: 'a', to: 'b', term: 3, sentAt: 0, pace: 150 }
+  const entries = { prevLogIndex: 7, prevLogTerm: 2, leaderCommit: 6, entries: [], matches: [], quiet: true }
+  const append = { type: 'AppendEntries', ...addressed, ...entries } as const
+  const reply = { type: 'AppendEntriesReply', ...addressed, commitIndex: 6, result: { success: true, matchIndex: 7 } } as const
+  for (const [older, newer, bytes] of [
+    [append, { ...append, leaderDurable: 7 }, '9f02a161a16203070206009090cc96c3c2c001'],
+    [reply, { ...reply, counts: true }, '9a03a161a1620300069107cc96c2c3'],
+  ] as const) {
+    expect(Buffer.from(encodeMessage(newer)).toString('hex')).toBe(bytes)
+    expect(decodeMessage(encodeMessage(newer))).toEqual({ ok: true, value: newer })
+    expect([inProtocol(newer, 9), inProtocol(newer, 8)]).toStrictEqual([newer, older])
+  }
 })

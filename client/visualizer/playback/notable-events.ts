@@ -225,7 +225,7 @@ export class NotableEvents {
         facts.push({ kind: 'log', nodes: [is.id], together: `${quotedEdits} is stored in ${is.term}`, edits: [], say })
       }
     }
-    return [...facts, ...this.#committed(was, is)]
+    return [...facts, ...this.#committed(was, is, frame)]
   }
 
   /** The fact for a proposal forwarded to the leader. Of a batch, only the first edit's text is known. */
@@ -248,7 +248,7 @@ export class NotableEvents {
     return [{ ...factFor('heartbeat', is.id, say), together: `${is.id} beats` }]
   }
 
-  #committed(was: DrawnNode, is: DrawnNode): readonly Fact[] {
+  #committed(was: DrawnNode, is: DrawnNode, frame: ClusterFrame): readonly Fact[] {
     if (is.commitIndex <= was.commitIndex) return []
     const { log, untyped, entry } = this.#texts
     const { first, cells } = is.log
@@ -257,7 +257,10 @@ export class NotableEvents {
     const quotedEdits = quoted(edits, this.#texts)
     const kind = cells[is.commitIndex - first]?.kind
     const what = quotedEdits ?? (kind === undefined ? entry(is.commitIndex) : untyped(kind))
-    if (is.role === 'leader') {
+    // A follower that is ahead of its leader has counted the majority itself (R23).
+    const leader = nodeIn(frame, is.leader)
+    const hasCounted = quotedEdits !== null && leader?.role === 'leader' && leader.commitIndex < is.commitIndex
+    if (is.role === 'leader' || hasCounted) {
       const isEarlier = committed.some(({ edit, term }) => edit !== null && term < is.term)
       return [factFor('log', is.id, (who) => (isEarlier ? log.commitsEarlier(who, what) : log.commits(who, what, edits.length)))]
     }

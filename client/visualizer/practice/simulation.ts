@@ -26,7 +26,7 @@ import { FIRST_NAME } from '../../../shared/sim/client-history.ts'
 export interface Practice {
   readonly seed: number
   readonly nodes: 4 | 5
-  /** `paper`: no pre-vote and no check-quorum, as in the Raft paper. `ours`: the settings of real tabs. */
+  /** `paper`: no pre-vote, check-quorum or follower commit, as in the Raft paper. `ours`: the settings of real tabs. */
   readonly rules: 'paper' | 'ours'
   /** If set, the first node is this keeper, and the others are phones. */
   readonly keeper?: Participant
@@ -269,7 +269,7 @@ export class PracticeSimulation {
 function profileOf(rules: 'paper' | 'ours'): Profile {
   const isPaper = rules === 'paper'
   return {
-    settings: isPaper ? { ...SETTINGS, checkQuorum: Infinity, preVote: false } : SETTINGS,
+    settings: isPaper ? { ...SETTINGS, checkQuorum: Infinity, preVote: false, followerCommit: false } : SETTINGS,
     network: {
       delayMin: 7,
       delayMax: 10,

@@ -12,8 +12,8 @@ export const IDLE_MODELS: readonly Model[] = [
     before: ['timeout n1', 'settle', 'heartbeat n1', 'settle', 'rest n1', 'settle'],
     bounds: { timeouts: 2, crashes: 1 },
     termMax: 2,
-    statesMax: 40_000,
-    statesMin: 36_042,
+    statesMax: 45_000,
+    statesMin: 43_665,
     events: {
       'all rest': ({ places }) => places.every(({ core }) => core?.rests === true),
       'some are awake and others rest': ({ places }) =>

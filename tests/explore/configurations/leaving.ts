@@ -21,6 +21,8 @@ export const LEAVING: readonly Model[] = [
     before: ['timeout n1', 'settle', 'heartbeat n1', 'settle'],
     bounds: { timeouts: 1, leaves: 2, proposals: 1 },
     termMax: 3,
+    // With R23 this model has four times as many states.
+    settings: { followerCommit: false },
     statesMax: 90_000,
     statesMin: 66_882,
     events: {

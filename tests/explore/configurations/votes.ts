@@ -30,6 +30,8 @@ export const VOTES: readonly Model[] = [
     bounds: { timeouts: 1, crashes: 1, copies: 1, proposals: 1 },
     may: (move) => move.type !== 'crash' || move.at !== 0,
     termMax: 2,
+    // With R23 the search would end before the depth at which a false ack does harm.
+    settings: { followerCommit: false },
     statesMax: 100_000,
     statesMin: 100_000,
     events: {

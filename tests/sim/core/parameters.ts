@@ -3,7 +3,7 @@ import type { Millis } from '../../../shared/host/ports.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import type { Settings } from '../../../shared/raft/node.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
-import { drawSettings, FAR, WINDOWS } from '../../../shared/sim/parameters.ts'
+import { drawSettings, FAR, OLD_CORES, WINDOWS } from '../../../shared/sim/parameters.ts'
 
 export interface CoreProfile {
   readonly settings: Settings
@@ -45,6 +45,8 @@ export interface CoreProfile {
   readonly readEvery: Millis
   /** The mean time between requests to go idle. */
   readonly restEvery: Millis
+  /** The fraction of starts without `followerCommit`, like builds before protocol 9. */
+  readonly oldCores: number
 }
 
 export function drawCoreProfile(prng: Prng): CoreProfile {
@@ -86,6 +88,7 @@ export function drawCoreProfile(prng: Prng): CoreProfile {
     commandEvery: prng.pick([30, 100, 400]),
     readEvery: prng.pick([20, 100, Infinity]),
     restEvery: Infinity,
+    oldCores: 0,
   }
   // Newer parameters are drawn last, so that old seeds still produce the same runs.
   const [min, max] = profile.network.delay
@@ -95,6 +98,7 @@ export function drawCoreProfile(prng: Prng): CoreProfile {
   return {
     ...profile,
     restEvery,
+    oldCores: prng.pick(OLD_CORES),
     settings: { ...profile.settings, windowMin },
     network: { ...profile.network, delay: [min + far, max + far] },
   }

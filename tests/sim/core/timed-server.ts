@@ -72,7 +72,8 @@ export class TimedServer {
   start(): void {
     if (this.core !== null) return
     const { simulation, invariants, profile } = this.#owner
-    const core = this.#server.start(profile.settings, this.#moment())
+    const isOld = simulation.prng(`core ${this.name} ${this.#server.starts}`).chance(profile.oldCores)
+    const core = this.#server.start(isOld ? { ...profile.settings, followerCommit: false } : profile.settings, this.#moment())
     if (simulation.isTracing) simulation.trace(this.name, `starts, its ${this.#server.starts}th life`)
     invariants.checkNodes(this, [core])
     this.#step([{ type: 'wake' }])

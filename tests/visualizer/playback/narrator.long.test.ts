@@ -11,7 +11,7 @@ import { narrateAll } from '../../support/narrate.ts'
 import type { UserAction, Recording } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import { PARTICIPANTS, recordPractice, type Practice } from '../../../client/visualizer/practice/simulation.ts'
-import { drawn, frameOf } from '../fixture.ts'
+import { drawn, entry, frameOf } from '../fixture.ts'
 
 async function narrate(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds: [], ...practice }, until)
@@ -213,4 +213,15 @@ test('edits that are forwarded at the same time share one sentence', () => {
   const from = frameOf({ nodes: [drawn('ana'), drawn('ben')], edits: [{ id: 's.1', text: 'Rope', askedOf: 'ben', agreed: false }] })
   const texts = narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)
   expect(texts).toEqual(['Ben sends “Rope” and 2 more to the leader, Ana.'])
+})
+
+test('R23: a follower that commits before its leader is said to know the majority, and otherwise to hear of the commit', () => {
+  const log = { first: 1, cells: [entry(1, 'Rope')] }
+  const events = [{ is: 'turn', at: 5, node: 'ben', heard: [], said: [], now: { commitIndex: 1 } }] as const
+  const textsAt = (commitIndex: number): readonly string[] => {
+    const nodes = [drawn('ana', { role: 'leader', log, commitIndex }), drawn('ben', { leader: 'ana', log, commitIndex: 0 })]
+    return narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes }), events }).map(({ text }) => text)
+  }
+  expect(textsAt(0).at(-1)).toBe('Ben knows that a majority has stored “Rope”. So it is committed, and stays.')
+  expect(textsAt(1).at(-1)).toBe('Ben hears that “Rope” is committed.')
 })
