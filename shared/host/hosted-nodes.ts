@@ -1,6 +1,7 @@
 /** Helpers for the nodes that a host runs: choosing the main node, finding removed nodes, and detecting visible changes. */
 import { isRemoved } from '../raft/membership.ts'
-import { leaderOf, type RaftNode } from '../raft/node.ts'
+import { configurationOf, leaderOf, type RaftNode } from '../raft/node.ts'
+import { isQuorum } from '../raft/quorum.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import type { NodeId } from './ports.ts'
 
@@ -13,6 +14,11 @@ export function removedNodes(node: RaftNode, main: NodeId | null, hosted: Iterab
 /** True if the main node has an empty log and the other one does not. */
 export function shouldReplaceMain(main: RaftNode | null, { entries, compaction }: Pick<Replayed, 'entries' | 'compaction'>): boolean {
   return main !== null && main.log.lastIndex === 0 && (entries.length > 0 || compaction !== null)
+}
+
+/** True if a majority of the voters that `node` knows run in this tab. */
+export function hostsMajority(node: RaftNode | null, running: ReadonlyMap<NodeId, unknown>): boolean {
+  return node !== null && isQuorum(configurationOf(node), (voter) => running.has(voter))
 }
 
 /** Adds a node to `running`. The main node goes first, because the leader admits the first node that a HELLO names. */

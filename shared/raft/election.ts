@@ -27,6 +27,12 @@ export function campaignIfDue(turn: StepContext): void {
   else campaignNow(turn, reason)
 }
 
+/** Makes a node that knows no leader campaign in this step. The usual election rules apply, including pre-vote (E33). */
+export function expireElectionTimeout({ node, moment }: StepContext): void {
+  const { role } = node
+  if (role.name === 'pre-candidate' || (role.name === 'follower' && role.leader === null)) node.role = { ...role, deadline: moment.now }
+}
+
 /** Increments the term, votes for this node, and requests votes once the term and vote are durable (5.2). */
 export function campaignNow(turn: StepContext, reason: VoteReason): void {
   const { node } = turn

@@ -140,6 +140,19 @@ describe('K1 C5: registry and outbox', () => {
   test('the outbox stores an edit until it is agreed, and then deletes it', async () => {
     const machine = await Machine.withList()
     const options = machine.options('t1')
+    // A slow journal keeps the edit pending for longer than the outbox waits.
+    const open = machine.disk.open.bind(machine.disk)
+    machine.disk.open = async (...args) => {
+      const opened = await open(...args)
+      if (!opened.ok) return opened
+      const { journal } = opened.value
+      const append = journal.append.bind(journal)
+      journal.append = async (...record) => {
+        await new Promise<void>((resolve) => machine.clock.wake(machine.clock.now() + 120, resolve))
+        return append(...record)
+      }
+      return opened
+    }
     const supervisor = await ListClient.open(options, () => {})
     void supervisor.submit(add('milk'))
     await machine.clock.pass(100)
@@ -233,7 +246,8 @@ test('K4: a tab that lost its storage joins as a new node', async () => {
   expect(supervisor.status.hosted.length).toBe(1)
   const [node] = supervisor.status.hosted
   expect(node).not.toBe('lost')
-  expect(await other.registry.nodes(ROOM)).toMatchObject([{ node, room: ROOM, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }])
+  // The node starts with the log that it fetched from the leader of term 2.
+  expect(await other.registry.nodes(ROOM)).toMatchObject([{ node, room: ROOM, lastTerm: 2, lastIndex: 5, incarnation: 1, retired: false }])
 })
 
 test('A4: a guest joins a list without adding its node to the registry', async () => {

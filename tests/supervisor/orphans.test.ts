@@ -146,10 +146,13 @@ describe('K2: a page that opens with orphans', () => {
   })
 
   test('hadStored stays false when a page that joined as a new node later adopts a stored one', async () => {
-    const [fixture, elsewhere] = [new OrphanFixture(), await Machine.withList()]
+    const fixture = new OrphanFixture()
+    // The other tab has no majority and so no leader, which leaves the new node's log empty.
+    const { machine: elsewhere } = await new OrphanFixture().store('other', 3, voting('other', 'far'))
     await ListClient.open(elsewhere.options('t0'), () => {})
     const supervisor = await ListClient.open({ ...fixture.options, transport: elsewhere.net.open('t1') }, () => {})
     for (let k = 0; k < 200 && supervisor.status.hosted.length === 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
+    expect(supervisor.host.main?.log.lastIndex).toBe(0)
     await fixture.store('stored', 9, voting('stored'))
     elsewhere.net.crash('t0')
     for (let k = 0; k < 200 && supervisor.host.routes.peers.length > 0; k++) await new Promise((resolve) => setTimeout(resolve, 5))
