@@ -76,8 +76,9 @@ describe('W4: compact frames between hosts', () => {
     const fixture = new HostFixture('n1')
     fixture.connect('t2', CLUSTER, first('n2'), first('n3'))
     const messages = ['n2', 'n3'].map((to): Message => ({ type: 'TimeoutNow', from: 'n1', to, term: 1 }))
+    const before = fixture.sent.length
     fixture.host.traffic.post(CLUSTER, messages)
-    expect(fixture.sent).toEqual([encodeFrame(CLUSTER, messages)])
+    expect(fixture.sent.slice(before)).toEqual([encodeFrame(CLUSTER, messages)])
   })
 
   test.each([
