@@ -8,7 +8,7 @@
  * If it also loses one heartbeat in five, it takes five in a row for the chance of losing all to fall below 0.1%:
  *   the pace is 5 x 50 = 250 ms, so timeouts are drawn from 250 to 500 ms.
  */
-import type { ReplyTiming } from './flow-control.ts'
+import { bytesUnderWay, type ReplyTiming } from './flow-control.ts'
 import type { AppendEntries, RequestVoteReply } from './messages.ts'
 import {
   configurationOf,
@@ -36,6 +36,8 @@ const LOSS_WEIGHT = 1 / 32
 const NARROWING = 1 / 16
 /** How many heartbeat send times are retained: more than can be in flight to a member at `PACE_MAX`. */
 const BEATS_MAX = 100
+/** With more bytes than this in flight, entries may arrive too slowly to replace a heartbeat. */
+const PROMPT_BYTES = 2_048
 /** A longer gap between heartbeats means that the page was suspended. At `PACE_MAX` they are 600 ms apart. */
 const GAP_MS: Millis = 2_500
 /** With at least this many other members, the minimum election timeout is at least one heartbeat interval per member. */
@@ -146,6 +148,31 @@ export function heartbeatInterval({ node, moment }: StepContext, { progress }: L
 export function recordHeartbeat({ beats, heartbeatDue }: Leader, now: Millis): readonly HeartbeatRound[] {
   const stalled = now - heartbeatDue > LATE_MS ? now - (beats.at(-1)?.sentAt ?? now) : 0
   return [...beats.slice(1 - BEATS_MAX), { sentAt: now, stalled }]
+}
+
+/**
+ * Counts entries that were sent to all members at once as a heartbeat round, so that the next one is due an interval after them (E34).
+ * Reads and idle mode need a new round.
+ */
+export function postponeHeartbeat(turn: StepContext): void {
+  const { node, moment } = turn
+  const { role } = node
+  if (role.name !== 'leader' || moment.now < role.heartbeatDue) return
+  if (role.reads.round !== null || node.rests || role.rest.endedAt === moment.now) return
+  const sendTimes = new Set([...role.progress.values()].map((known) => lastPromptSend(node, role, known, moment.now)))
+  const [sentAt = -Infinity] = sendTimes
+  const isNewRound = sendTimes.size === 1 && sentAt > (role.beats.at(-1)?.sentAt ?? Infinity) && sentAt <= role.heartbeatDue
+  const heartbeatDue = isNewRound ? sentAt + heartbeatInterval(turn, role) : -Infinity
+  if (heartbeatDue <= moment.now) return
+  setPace(turn)
+  node.role = { ...role, heartbeatDue, beats: recordHeartbeat(role, sentAt) }
+}
+
+/** When a member was last sent a message that asks for a reply. -Infinity if the member is behind, silent or has much in flight. */
+function lastPromptSend(node: RaftNode, role: Leader, known: Progress, now: Millis): Millis {
+  const { state, flow, ackedSentAt } = known
+  const isPrompt = state === 'stream' && bytesUnderWay(flow) <= PROMPT_BYTES && isResponsive(node, role, known, now)
+  return isPrompt ? (flow.underWay.at(-1)?.sentAt ?? ackedSentAt) : -Infinity
 }
 
 /**
