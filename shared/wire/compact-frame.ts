@@ -40,9 +40,9 @@ export function isCompactFrame(frame: Uint8Array): boolean {
   return frame[0] === 0 && frame[1] === 2
 }
 
-/** Compresses a version 1 frame whose messages all have this address. Returns the frame itself if it is large or would not shrink. */
+/** Compresses a version 1 frame whose messages all have this address. Returns the frame itself if it is empty, large or would not shrink. */
 export function compactFrame(frame: Uint8Array, address: Address): Uint8Array {
-  if (frame.length > PLAIN_BYTES_MAX) return frame
+  if (frame.length < PLAIN_BODY_AT || frame.length > PLAIN_BYTES_MAX) return frame
   const known = knownIds(address)
   const body = toText(frame.subarray(PLAIN_BODY_AT)).replace(COMPRESSIBLE, (match) => {
     if (match === ESCAPE) return escaped(CODES.escape)

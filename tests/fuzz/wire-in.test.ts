@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { packCommand, unpackCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/caret-frame.ts'
-import { compactFrame, expandFrame } from '../../shared/wire/compact-frame.ts'
+import { compactFrame, expandFrame, isCompactFrame } from '../../shared/wire/compact-frame.ts'
 import { decodeFrame, encodeFrame } from '../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { isSecret, parseFragment } from '../../shared/wire/share-link.ts'
@@ -170,6 +170,7 @@ const COMPACT_FRAMES: Fuzzed<Frame> = {
   share: 0.05,
   good: [APPEND_WITH_IDS, { ...APPEND_WITH_IDS, entries: [] }].map((message) => compactFrame(encodeFrame(CLUSTER, [message]), ADDRESS)),
   decode: (bytes) => {
+    if (!isCompactFrame(bytes)) return FRAME.decode(bytes)
     const plain = expandFrame(bytes, [ADDRESS])
     return plain.ok ? FRAME.decode(plain.value) : plain
   },
