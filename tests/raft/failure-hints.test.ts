@@ -122,3 +122,19 @@ describe('uncertain failure hints from the signaling server', () => {
     expect(cluster.node('B').role).toMatchObject({ name: 'pre-candidate', reason: 'leader-gone' })
   })
 })
+
+describe('a hint that there is no leader to wait for', () => {
+  test('E33: a node without a leader starts a pre-vote at once, and wins before any election timeout', () => {
+    const cluster = Cluster.of(...ABCD)
+    const startedAt = cluster.now
+    cluster.act('B', { type: 'campaign' })
+    expect(cluster.node('B').role.name).toBe('pre-candidate')
+    expect([cluster.settle().leader, cluster.now]).toEqual(['B', startedAt])
+  })
+
+  test('E33: a follower that knows its leader does not campaign', () => {
+    const cluster = withLeader().act('B', { type: 'campaign' })
+    expect(cluster.node('B').role).toMatchObject({ name: 'follower', leader: 'A' })
+    expect(cluster.messages({ from: 'B' })).toEqual([])
+  })
+})
