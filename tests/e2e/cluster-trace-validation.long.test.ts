@@ -91,7 +91,7 @@ describe('three tabs of one machine and one of another', () => {
       expect(check.steps).toBeGreaterThan(200)
       for (const action of [
         'Found',
-        'Mint',
+        'CreateFromLog',
         'BecomeLeader',
         'ChangeConfiguration',
         'ClientRequest',

@@ -60,3 +60,14 @@ test('I9: members, and nodes that know a leader, ignore a transferred snapshot',
   const withLeader = step(node([], 0), [{ type: 'message', message: appendEntries({ to: 'D' }) }], MOMENT).node
   expect(after(withLeader, lent(6, 4)).node.log.lastIndex).toBe(0)
 })
+
+test("I10: a node that starts from a fetched log never campaigns, and matches the leader's first probe", () => {
+  const entries = [members(1, 1, 'A', 'B'), noop(2, 4)]
+  const created = start('D', { currentTerm: 4, votedFor: null, entries, commitIndex: 2 }, SETTINGS, { now: 0, random: 0.5 })
+  const later = { now: 60_000, random: 0.5 }
+  const waiting = step(created, [{ type: 'wake' }], later)
+  expect([waiting.node.role.name, waiting.output.send, waiting.output.apply]).toEqual(['follower', [], entries])
+  const probe = appendEntries({ from: 'A', to: 'D', term: 4, prevLogIndex: 2, prevLogTerm: 4, leaderCommit: 2 })
+  const { output } = step(waiting.node, [{ type: 'message', message: probe }], later)
+  expect(output.send).toMatchObject([{ message: { result: { success: true, matchIndex: 2 } } }])
+})
