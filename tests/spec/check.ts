@@ -5,7 +5,7 @@ import * as incarnations from './incarnations.ts'
 import * as membership from './membership.ts'
 import type { Observation, Started } from './observation.ts'
 import * as replication from './replication.ts'
-import { emptyCluster, messageKey } from './state.ts'
+import { configurationOf, emptyCluster, messageKey } from './state.ts'
 import type { Cluster, Farewell, Id, Server } from './state.ts'
 
 export interface Deviation {
@@ -68,7 +68,10 @@ export class Check {
     const given = { ...start, stored: { currentTerm, votedFor, log } }
     if (this.cluster.servers.has(actor.id)) return actor.take(incarnations.restart, given)
     this.cluster.servers.set(actor.id, incarnations.blank(actor.id))
-    actor.take(log.length > 0 ? incarnations.createCluster : incarnations.createNode, given)
+    if (log.length === 0) return actor.take(incarnations.createNode, given)
+    // Only a founder is a voter in the log that it is created with.
+    const isFounder = !this.cluster.isFounded || configurationOf({ log }).voters.includes(actor.id)
+    actor.take(isFounder ? incarnations.createCluster : incarnations.createNodeFromLog, given)
   }
 
   #leave(actor: Actor, said: readonly Farewell[]): void {

@@ -205,6 +205,10 @@ function incarnations(): void {
   const start = { incarnation: 2, stored: blank, commitIndex: 0, applied: 0, asksFirst: false }
   row(L.createCluster, 'no cluster was founded before', start)
   row(L.createCluster, 'the founder is the only voter', start, 'n1', {}, emptyCluster())
+  const fetched = { currentTerm: 2, votedFor: null, log: LOG }
+  row(L.createNodeFromLog, 'it has no vote, and the term of its last entry', { ...start, stored: { ...fetched, votedFor: 'n1' } })
+  row(L.createNodeFromLog, 'its log is a prefix of the committed log', { ...start, stored: { ...fetched, log: [...LOG, EDIT] } })
+  row(L.createNodeFromLog, 'its commit index lies within its log', { ...start, stored: fetched, commitIndex: 7 })
   row(L.createNode, 'a new id has nothing', { ...start, stored: { ...blank, currentTerm: 1 } })
   row(L.createNode, 'and knows of nothing committed', { ...start, commitIndex: 1 })
   const stored = { currentTerm: 2, votedFor: null, log: LOG }

@@ -38,6 +38,18 @@ export const createNode = action<Start>(
   (_, start) => startedFrom(start),
 )
 
+/** I10: a newcomer's node begins with a committed prefix of the log, fetched from another tab. */
+export const createNodeFromLog = action<Start>(
+  'CreateFromLog',
+  {
+    'it has no vote, and the term of its last entry': (_, { stored }) =>
+      stored.votedFor === null && stored.currentTerm === lastTerm(stored.log),
+    'its log is a prefix of the committed log': ({ cluster }, { stored }) => areEqual(stored.log, cluster.committed, 1, stored.log.length),
+    'its commit index lies within its log': (_, { stored, commitIndex }) => commitIndex <= stored.log.length,
+  },
+  (_, start) => startedFrom(start),
+)
+
 export const restart = action<Start>(
   'Restart',
   {
