@@ -48,11 +48,12 @@ export class ElectionHistory {
     if (!isElection && this.#open === null) return
     const at = this.#now()
     // RequestVote and its reply are sent only after they are persisted, however long that takes, so extend the recording.
-    if (this.#open !== null && sendsVotes(transition)) this.#open.until = at + TAIL_MS
+    if (this.#open !== null && sendsVotes(transition)) this.#open.until = Math.max(this.#open.until, at + TAIL_MS)
     if (this.#open !== null && (at > this.#open.until || this.#open.events.length >= EVENTS_MAX)) this.#open = null
     if (isElection) {
       this.#open ??= this.#begin()
-      this.#open.until = at + TAIL_MS
+      // All rounds of an election share one recording. Otherwise ten rounds would evict its beginning, and all earlier elections.
+      this.#open.until = transition.type === 'stepped' && isLeaderless(transition.after) ? Infinity : at + TAIL_MS
     }
     if (this.#open !== null) record(this.#open, transition, at)
   }
