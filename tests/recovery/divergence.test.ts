@@ -212,6 +212,9 @@ test('G10: a diverged node with an empty log is replaced by a new node in the sa
   const fixture = await BrowsersFixture.open(100)
   await fixture.tab(fixture.laptop, 'a')
   const newcomer = await fixture.tab(fixture.phone, 'b')
+  // As if no peer could send its log (I10).
+  void newcomer.host.logFetcher.fetch()
+  newcomer.host.logFetcher.finish()
   await fixture.until(() => newcomer.host.main !== null)
   expect(newcomer.host.main!.log.lastIndex).toBe(0)
   const options = fixture.phone.options('any')

@@ -34,7 +34,8 @@ describe('merging the records of several tabs', () => {
   })
 
   test('the checker reports an unsent message if the record of one node is missing', async () => {
-    const [, ...rest] = (await recorded).values()
+    // Not the founder's record: without it, the first deviation is that a newcomer's log was never committed.
+    const rest = [...(await recorded).values()].toSpliced(1, 1)
     const check = new Check()
     for (const observation of merge(rest)) check.see(observation)
     expect(check.deviation?.guard).toBe('it was sent')

@@ -61,6 +61,7 @@ interface Begun {
   readonly beginning: ScenarioStart
   /** All nodes, with the leader first if there is one. */
   readonly nodes: readonly NodeId[]
+  readonly firstToTimeOut: NodeId
 }
 
 async function begin(id: Scenario['id']): Promise<Begun> {
@@ -68,7 +69,8 @@ async function begin(id: Scenario['id']): Promise<Begun> {
   const beginning = (await findSeed(scenario, 'paper'))!
   const { nodes } = frameAt(await recordPractice(beginning.practice, beginning.at), beginning.at)
   const inOrder = nodes.toSorted((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
-  return { scenario, beginning, nodes: inOrder.map((node) => node.id) }
+  const [first] = nodes.toSorted((a, b) => (a.deadline ?? Infinity) - (b.deadline ?? Infinity))
+  return { scenario, beginning, nodes: inOrder.map((node) => node.id), firstToTimeOut: first!.id }
 }
 
 /** The scenario's step and text after these user actions, each timed relative to its start. */
@@ -105,7 +107,8 @@ test('the leader-gone scenario mentions the farewell when the leader leaves grac
 })
 
 test('the split-vote and cut-in-two scenarios also end when the vote is not split or the cut is mended early', async () => {
-  expect(await textAfter(await begin('split-vote'), [0, { do: 'crash', node: 'ben' }])).toMatch(/^4: \w+ won term 1 at once/)
+  const split = await begin('split-vote')
+  expect(await textAfter(split, [0, { do: 'crash', node: split.firstToTimeOut }])).toMatch(/^4: \w+ won term 1 at once/)
   const begun = await begin('cut-in-two')
   const [leader = '', ...others] = begun.nodes
   const cutOff: UserAction = { do: 'cut', some: [leader], others }
