@@ -160,7 +160,7 @@ export class LogSender {
  * True if the node has everything that was committed when it last heard from its leader. A leaderless node cannot know that, unless it is
  * the only voter.
  */
-export function isUpToDate(node: RaftNode): boolean {
+function isUpToDate(node: RaftNode): boolean {
   const { id, log, commitIndex, currentTerm } = node
   const configuration = configurationOf(node)
   if (node.isContradicted || commitIndex === 0 || !isMember(configuration, id)) return false

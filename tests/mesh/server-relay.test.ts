@@ -64,7 +64,7 @@ describe('N10: relaying through the signaling server', () => {
         now: () => clock.now(),
         signal: (_, bytes) => sent.push({ at: clock.now(), bytes: bytes.byteLength }),
         involvesKeeper: () => false,
-isRateWeighted: () => true,
+        isRateWeighted: () => true,
         isInServer: false,
       })
       for (let at = 0; at < 30_000; at += 10) {
@@ -88,7 +88,7 @@ isRateWeighted: () => true,
           now: () => now,
           signal: (_, bytes) => signals.push(bytes),
           involvesKeeper: () => false,
-isRateWeighted: () => true,
+          isRateWeighted: () => true,
           isInServer: false,
         })
         for (const frame of frames) relay.send('b', frame)
@@ -126,15 +126,18 @@ describe('N13: signals to a keeper', () => {
     { isWeighted: true, bytes: 100, perSecond: 200 },
     { isWeighted: true, bytes: 15_000, perSecond: 22 },
     { isWeighted: false, bytes: 100, perSecond: 20 },
-  ])('a flood of $bytes-byte frames is paced to $perSecond signals a second (weighted: $isWeighted)', ({ isWeighted, bytes, perSecond }) => {
-    const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted })
-    for (let at = 0; at < 9_500; at += 1) {
-      relay.send('keeper', new Uint8Array(bytes))
-      advance()
-    }
-    // The burst adds half a second.
-    expect(Math.round(signals.length / 10)).toBe(perSecond)
-  })
+  ])(
+    'a flood of $bytes-byte frames is paced to $perSecond signals a second (weighted: $isWeighted)',
+    ({ isWeighted, bytes, perSecond }) => {
+      const { relay, signals, advance } = pacedRelay({ toKeeper: true, isWeighted })
+      for (let at = 0; at < 9_500; at += 1) {
+        relay.send('keeper', new Uint8Array(bytes))
+        advance()
+      }
+      // The burst adds half a second.
+      expect(Math.round(signals.length / 10)).toBe(perSecond)
+    },
+  )
 })
 
 /** `advance` lets a millisecond pass. */

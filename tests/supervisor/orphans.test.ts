@@ -5,7 +5,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
-import { Machine, ROOM } from './machine.ts'
+import { ROOM } from './machine.ts'
 import { grown, HERE, describeOpened, OrphanFixture, threeVoters, voting } from './orphan-fixture.ts'
 
 describe('K2: opening orphans at start', () => {

@@ -63,7 +63,7 @@ export class Controls extends RowEditing {
   /** The number of done items, hidden or not. */
   readonly doneCount = $derived(this.order.index.doneCount)
   /** The number of hidden done items. A search may still show them. */
-  readonly hiddenCount = $derived(this.done.hiddenCount(this.order.index))
+  readonly hiddenCount = $derived.by(() => this.done.hiddenCount(this.order.index))
 
   constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {

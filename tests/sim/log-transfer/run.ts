@@ -118,7 +118,7 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
   return { violation: simulation.violation, isFetched: fetched > 0, waited }
 }
 
-export const FETCHED_IS_CURRENT = 'a fetched log has what was committed before its sender last heard from the leader'
+const FETCHED_IS_CURRENT = 'a fetched log has what was committed before its sender last heard from the leader'
 
 function worldOf(simulation: Simulation, kind: Kind, seed: number): World {
   const profile = { ...profileOf(seed), restAfter: Infinity }
