@@ -5,6 +5,7 @@
    */
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
+  import { nameOf } from '../../shared/trace/message-summary.ts'
   import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
   import type { Place, Space } from './layout.ts'
   import { kindOf, type MessageKind } from './messages.ts'
@@ -33,7 +34,8 @@
     readonly lost: boolean
   }
 
-  let drawn = $derived(frame.flights.map((flight) => draw(flight, frame.at)))
+  // Identical messages that left at the same time are drawn once, because Svelte throws on a duplicate key.
+  let drawn = $derived([...new Map(frame.flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values()])
 
   function draw(flight: Flight, at: number): Drawn {
     const [from, to] = [placeOf(flight.from), placeOf(flight.to)]
@@ -43,7 +45,7 @@
     const pointAt = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
     const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : progressOf(flight, at)
     return {
-      key: `${flight.type} ${flight.from} ${flight.to} ${flight.term} ${flight.key} ${flight.left}`,
+      key: `${nameOf(flight)} ${flight.left}`,
       is: kindOf(flight),
       from: pointAt(rim),
       ...pointAt(rim + (1 - 2 * rim) * passed),

@@ -14,8 +14,8 @@ export function isPreVote({ key }: MessageSummary): boolean {
 }
 
 /** Identifies a message in a recording. A retransmission has the same id. */
-export function nameOf({ type, from, to, term, key }: MessageSummary): string {
-  return `${type} ${from} ${to} ${term} ${key}`
+export function nameOf({ type, from, to, term, key, entries }: MessageSummary): string {
+  return `${type} ${from} ${to} ${term} ${key} ${entries}`
 }
 
 const PRE_VOTE = 'pre '

@@ -32,6 +32,12 @@ describe('messages in flight', () => {
     expect(flights(timeline, 10)).toEqual(['a: 10 to 15', 'b: 10 to null'])
   })
 
+  test('a heartbeat and entries that leave at the same time are two messages, and both arrive', () => {
+    const both = [beat('a'), { ...beat('a'), entries: 1 }]
+    const timeline = timelineOf(step(10, 'ana', { said: both }), step(15, 'ben', { heard: both }))
+    expect(flights(timeline, 10)).toEqual(['a: 10 to 15', 'a: 10 to 15'])
+  })
+
   test('a receipt is matched to the latest of several messages with the same key', () => {
     const timeline = timelineOf(sent, step(50, 'ana', { said: [beat('a')] }), step(55, 'ben', { heard: [beat('a')] }))
     expect(flights(timeline, 10)).toEqual(['a: 10 to null', 'b: 10 to null'])
