@@ -50,9 +50,9 @@ const withoutHeartbeats = (sentences: readonly Sentence[]): readonly string[] =>
   sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
 
 test('narrates an election, a leader crash and an edit', async () => {
-  const sentences = await narrateScenario('leader-gone', 500, (leader, [other]) => [
+  const sentences = await narrateScenario('leader-gone', 500, (leader, others) => [
     at(0, { do: 'crash', node: leader }),
-    at(400, { do: 'add', node: other!, text: 'Rope' }),
+    at(400, { do: 'add', node: others.at(-1)!, text: 'Rope' }),
   ])
   expect(withoutHeartbeats(sentences)).toMatchInlineSnapshot(`
     [
@@ -62,16 +62,17 @@ test('narrates an election, a leader crash and an edit', async () => {
       "Ben, Chi, Dov and Eve follow Ana, term 1.",
       "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
       "Ana crashes.",
-      "Eve heard no leader for 184 ms. It asks for votes, term 2.",
-      "Ben, Chi and Dov vote for Eve, term 2.",
-      "Eve has 3 of 5 votes. It leads term 2. Nobody had led for 207 ms.",
-      "Ben, Chi and Dov follow Eve, term 2.",
-      "Eve knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "Ben is given an edit: “Rope”. Ben sends “Rope” to the leader, Eve.",
-      "Eve writes “Rope” into its log, and sends it to all others.",
-      "Ben, Chi and Dov have stored “Rope”.",
-      "Eve knows that a majority has stored “Rope”. So it is committed, and stays.",
-      "Ben, Chi and Dov hear that “Rope” is committed.",
+      "Ben heard no leader for 161 ms. It asks for votes, term 2.",
+      "Chi, Dov and Eve vote for Ben, term 2.",
+      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 192 ms.",
+      "Chi, Dov and Eve follow Ben, term 2.",
+      "Ben knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Eve is given an edit: “Rope”. Eve sends “Rope” to the leader, Ben.",
+      "Ben writes “Rope” into its log, and sends it to all others.",
+      "Chi, Dov and Eve have stored “Rope”.",
+      "Ben knows that a majority has stored “Rope”. So it is committed, and stays.",
+      "Eve hears that “Rope” is committed.",
+      "Chi and Dov hear that “Rope” is committed.",
     ]
   `)
 })
@@ -93,21 +94,21 @@ test('narrates a partition, and the rollback and resend of an edit from the mino
       "Ben is given an edit: “Kite”. Ben sends “Kite” to the leader, Ana.",
       "Ana writes “Kite” into its log, and sends it to all others.",
       "Ben has stored “Kite”.",
-      "Chi heard no leader for 224 ms. It asks for votes, term 2.",
-      "Dov and Eve vote for Chi, term 2.",
-      "Chi has 3 of 5 votes. It leads term 2.",
-      "Dov and Eve follow Chi, term 2.",
-      "Chi knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Dov heard no leader for 214 ms. It asks for votes, term 2.",
+      "Chi and Eve vote for Dov, term 2.",
+      "Dov has 3 of 5 votes. It leads term 2.",
+      "Chi and Eve follow Dov, term 2.",
+      "Dov knows that a majority has stored its first, empty entry. So it is committed, and stays.",
       "The network is whole again.",
       "Ana heard of term 2, and becomes a follower.",
-      "Ana and Ben follow Chi, term 2. Ben sends “Kite” to the leader, Chi.",
-      "Chi writes “Kite” into its log, and sends it to all others.",
+      "Ana and Ben follow Dov, term 2. Ben sends “Kite” to the leader, Dov.",
       "Ana drops “Kite”: it was never committed.",
-      "Ana, Dov and Eve have stored “Kite”.",
+      "Dov writes “Kite” into its log, and sends it to all others.",
+      "Ana, Chi and Eve have stored “Kite”.",
       "Ben drops “Kite”: it was never committed.",
       "Ben has stored “Kite”.",
-      "Chi knows that a majority has stored “Kite”. So it is committed, and stays.",
-      "Ana, Ben, Dov and Eve hear that “Kite” is committed.",
+      "Dov knows that a majority has stored “Kite”. So it is committed, and stays.",
+      "Ana, Ben, Chi and Eve hear that “Kite” is committed.",
     ]
   `)
 })
@@ -115,22 +116,23 @@ test('narrates a partition, and the rollback and resend of an edit from the mino
 test('narrates a split vote and the election after it', async () => {
   const scenario = SCENARIOS.find(({ id }) => id === 'split-vote')!
   const { practice } = (await findSeed(scenario, 'paper', 50))!
-  expect(await narrate(practice, 260)).toMatchInlineSnapshot(`
+  expect(await narrate(practice, 450)).toMatchInlineSnapshot(`
     [
-      "Dov heard no leader before its election timer expired. It asks for votes, term 1.",
+      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
       "Chi heard no leader before its election timer expired. It asks for votes, term 1.",
-      "Ben votes for Dov, term 1.",
-      "Chi does not vote for Dov: it votes for itself in term 1.",
-      "Ana votes for Chi, term 1.",
-      "Ben does not vote for Chi: it has voted for Dov in term 1.",
-      "Dov does not vote for Chi: it votes for itself in term 1.",
-      "Ana does not vote for Dov: it has voted for Chi in term 1.",
-      "Dov did not win term 1 within 150 ms. It asks for votes, term 2.",
-      "Ben votes for Dov, term 2.",
+      "Chi does not vote for Ana: it votes for itself in term 1.",
+      "Ben votes for Chi, term 1.",
+      "Ana does not vote for Chi: it votes for itself in term 1.",
+      "Dov votes for Ana, term 1. Dov does not vote for Chi: it has voted for Ana in term 1.",
+      "Ben does not vote for Ana: it has voted for Chi in term 1.",
+      "Dov heard no leader before its election timer expired. It asks for votes, term 2.",
       "Chi heard of term 2, and asks for votes no more.",
-      "Ana and Chi vote for Dov, term 2.",
+      "Ben and Chi vote for Dov, term 2.",
+      "Ana heard of term 2, and asks for votes no more.",
+      "Ana votes for Dov, term 2.",
       "Dov has 3 of 4 votes. It leads term 2.",
       "Ana, Ben and Chi follow Dov, term 2.",
+      "Dov knows that a majority has stored its first, empty entry. So it is committed, and stays.",
     ]
   `)
 })
@@ -148,7 +150,7 @@ test('narrates a pre-vote, a farewell, a restart and a pause under the rules of 
       "Ana leaves, and says farewell.",
       "Ben is told to lead next. It asks for votes, term 2.",
       "Chi, Dov and Eve vote for Ben, term 2.",
-      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 38 ms.",
+      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 44 ms.",
       "Chi, Dov and Eve follow Ben, term 2.",
       "Ben knows that a majority has stored its first, empty entry. So it is committed, and stays.",
       "Ana is started again.",
