@@ -149,8 +149,10 @@ test('C13: a voter with an older build is not refused, because the others may ne
   const tablet = new Machine()
   const third = await fixture.tab(tablet, 'c')
   await fixture.until(() => [laptop, phone, third].every((one) => one.status.voters.length === 3 && one.replica.level === EAGER_LEVEL))
-  // No farewell is sent, because the leader might then remove the voter before it is back.
-  tablet.net.get('c')!.close()
+  // The farewell is lost, because the leader might otherwise remove the voter before it is back.
+  const transport = fixture.laptop.net.get('c')!
+  transport.close()
+  transport.farewell = () => {}
   third.leave()
   const options = fixture.options(tablet, 'd')
   const again = await ListClient.open(
