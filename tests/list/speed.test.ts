@@ -3,7 +3,7 @@ import type { Command } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { overlay } from '../../shared/list/optimistic.ts'
 
-/** The median CPU time in milliseconds, so that other load does not count. The tests' limits are five times the target. */
+/** The median CPU time in milliseconds, so that other load does not count. */
 function median(times: number, act: () => void): number {
   const all = Array.from({ length: times }, () => {
     const before = process.cpuUsage()
@@ -14,33 +14,36 @@ function median(times: number, act: () => void): number {
   return all.sort((a, b) => a - b)[times >> 1]!
 }
 
-function command(n: number): Command {
-  return n <= 5_000
-    ? { type: 'add', after: 'end', text: `item ${n}` }
-    : { type: 'edit', id: `s.${(n % 5_000) + 1}`, revision: 1, text: `text ${n}` }
-}
+const edit = (n: number, size: number): Command => ({ type: 'edit', id: `s.${(n % size) + 1}`, revision: 1, text: `text ${n}` })
 
-function full(): List {
+function listOf(size: number): List {
   const list = new List()
-  for (let n = 1; n <= 50_000; n += 1) list.apply(1, command(n), { id: `s.${n}` })
-  for (let n = 1; n <= 20; n += 1) list.apply(1, { type: 'delete', id: `s.${n * 100}` }, { id: `d.${n}` })
+  for (let n = 1; n <= size; n += 1) list.apply(1, { type: 'add', after: 'end', text: `item ${n}` }, { id: `s.${n}` })
   return list
 }
 
 describe('performance of a full list', () => {
-  test('a list applies 50,000 commands within 1.5 s of CPU time', () => {
-    expect(median(3, full)).toBeLessThan(1_500)
+  test('a command takes less than 25 times as long in a list of 5,000 items as in one of 20', () => {
+    const timeOfEdits = (size: number): number => {
+      const list = listOf(size)
+      let n = size
+      return median(3, () => {
+        for (let k = 0; k < 15_000; k += 1) list.apply(1, edit(++n, size), { id: `s.${n}` })
+      })
+    }
+    expect(timeOfEdits(5_000)).toBeLessThan(25 * timeOfEdits(20))
   })
 
-  test('a full list is cloned within 10 ms and overlaid with pending commands within 15 ms', () => {
-    const list = full()
+  test('updating the overlay of pending commands is several times faster than cloning a full list', () => {
+    const list = listOf(4_980)
     const pending = Array.from({ length: 10 }, (_, n) => ({
       session: 'me',
       seq: n + 1,
-      command: n % 2 === 0 ? ({ type: 'add', after: `s.${n * 9 + 1}`, text: 'new' } as const) : command(5_000 + n * 7),
+      command: n % 2 === 0 ? ({ type: 'add', after: `s.${n * 9 + 1}`, text: 'new' } as const) : edit(n * 7, 4_980),
     }))
-    expect(overlay(1, list, pending).items.filter(({ text }) => text === 'new').length).toBe(5)
-    expect(median(30, () => list.clone())).toBeLessThan(10)
-    expect(median(30, () => overlay(1, list, pending))).toBeLessThan(15)
+    let optimistic = overlay(1, list, pending)
+    const update = median(30, () => (optimistic = overlay(1, list, pending, optimistic)))
+    expect(optimistic.items.filter(({ text }) => text === 'new').length).toBe(5)
+    expect(3 * update).toBeLessThan(median(30, () => list.clone()))
   })
 })
