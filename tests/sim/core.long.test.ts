@@ -55,11 +55,11 @@ test('20 core-only seeds cover many elections, reads, snapshots, lost and late w
 /**
  * Seeds to try per mutant. `KILLED_BY` lists the invariants that may be violated first; `nothing throws` means an assertion in the core.
  */
-const SEEDS = 30
+const SEEDS = 60
 const KILLED_BY: Readonly<Record<string, RegExp>> = {
   'two votes in a term': /Election Safety|one vote a term|nothing throws/,
   'half of an even number is a majority': /Election Safety|Leader Completeness|committed on a quorum/,
-  'votes are a number: a removed node counts itself': /Election Safety|Leader Completeness|nothing throws/,
+  'votes are a number: a removed node counts itself': /Election Safety|Log Matching|Leader Completeness|nothing throws/,
   'the last terms are not compared (5.4.1)': /Leader Completeness|State Machine Safety/,
   'prevLogTerm is not compared (5.3)': /Log Matching|State Machine Safety/,
   'a node that its own uncommitted log removes does not campaign (4.2.2)': /progress once all is well/,

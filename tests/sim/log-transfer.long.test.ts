@@ -18,6 +18,7 @@ describe.each(KINDS)('I10: a newcomer to a %s', (kind) => {
     expect(results.map(({ violation }) => violation)).toEqual(SEEDS.map(() => null))
     expect(results.map(({ isFetched }) => isFetched)).toEqual(SEEDS.map(() => fault === 'none'))
     const isSilent = fault === 'crashes' || fault === 'is partitioned'
-    expect(Math.max(...results.map(({ waited }) => waited))).toBeLessThan(PROMPTLY + (isSilent ? TIMES.linkLost : 0))
+    // The loss of the link ends the wait for a silent peer, before the request times out.
+    expect(Math.max(...results.map(({ waited }) => waited))).toBeLessThan(isSilent ? TIMES.resend : PROMPTLY)
   })
 })
