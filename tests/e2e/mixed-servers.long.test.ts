@@ -49,7 +49,8 @@ async function editInEach(scenario: Scenario, tabs: readonly Tab[], prefix: stri
 
 test('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
   environment.play(async (scenario) => {
-    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS|ERR_CONNECTION_(?:REFUSED|RESET)|WebSocket connection/)
+    // The released pages use polling, and the browser logs every request that fails while the server is replaced.
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS|Failed to load resource|WebSocket connection/)
     for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, '17beb1e')
     const older = await scenario.createList('old', 'Older', 'Both ages')
     await older.add('Tent')
