@@ -40,7 +40,7 @@ export interface TransferResult extends Pick<RunResult, 'violation'> {
   readonly waited: Millis
 }
 
-interface World {
+interface Fixture {
   readonly browsers: Browsers
   readonly create: (machine: SimMachine) => Promise<void>
   readonly edit: (page: SimPage) => void
@@ -49,7 +49,7 @@ interface World {
 
 export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): Promise<TransferResult> {
   const simulation = new Simulation({ seed, budget: 400_000, trace: trace ?? null })
-  const { browsers, create, edit, hostOf } = worldOf(simulation, kind, seed)
+  const { browsers, create, edit, hostOf } = fixtureOf(simulation, kind, seed)
   const { network } = browsers
   const until = async (what: string, isSo: () => boolean, step: Millis = 50): Promise<void> => {
     const end = simulation.now + 60_000
@@ -120,7 +120,7 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
 
 const FETCHED_IS_CURRENT = 'a fetched log has what was committed before its sender last heard from the leader'
 
-function worldOf(simulation: Simulation, kind: Kind, seed: number): World {
+function fixtureOf(simulation: Simulation, kind: Kind, seed: number): Fixture {
   const profile = { ...profileOf(seed), restAfter: Infinity }
   if (kind === 'room') {
     const browsers = new RoomBrowsers(simulation, profile)
