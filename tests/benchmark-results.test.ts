@@ -35,6 +35,15 @@ test('the result table judges ratios and round trips against their aims, and nam
   expect(page).toContain('Measured at aaa (`core`); bbb (`latency`).')
 })
 
+test('the result table names the parts that ran on another machine', () => {
+  const page = withResults(EMPTY_PAGE, {
+    latency: { commit: 'aaa', machine: 'a fast machine', figures: {} },
+    class: { commit: 'aaa', machine: 'a slow machine', figures: {} },
+  })
+  expect(page).toContain('measured on a fast machine.')
+  expect(page).toContain('`class` ran on a slow machine.')
+})
+
 test('once every part is stored, a row whose figure no part reports is an error', () => {
   const results: Results = Object.fromEntries(PARTS.map((part) => [part, { commit: 'aaa', machine: 'a machine', figures: {} }]))
   expect(() => withResults(EMPTY_PAGE, results)).toThrow('no part reports')

@@ -15,7 +15,7 @@ export function withResults(page: string, results: Results): string {
     table(COLUMNS, rowsWithDelay(at).map(cellsOf)),
     '### Without network delay',
     table(COLUMNS, rowsWithoutDelay(at).map(cellsOf)),
-    `Measured at ${commitsOf(results)}.`,
+    [`Measured at ${commitsOf(results)}.`, ...otherMachinesOf(results)].join(' '),
   ])
 }
 
@@ -74,6 +74,13 @@ function commitsOf(results: Results): string {
   const commits = new Set(PARTS.flatMap((part) => results[part]?.commit ?? []))
   const partsAt = (commit: string): string[] => PARTS.filter((part) => results[part]?.commit === commit).map((part) => `\`${part}\``)
   return [...commits].map((commit) => `${commit} (${partsAt(commit).join(', ')})`).join('; ')
+}
+
+/** A sentence for each machine other than the main one, because its figures cannot be compared with the rest. */
+function otherMachinesOf(results: Results): readonly string[] {
+  const others = new Set(PARTS.flatMap((part) => results[part]?.machine ?? []).filter((machine) => machine !== machineOf(results)))
+  const partsOn = (machine: string): string[] => PARTS.filter((part) => results[part]?.machine === machine).map((part) => `\`${part}\``)
+  return [...others].map((machine) => `${partsOn(machine).join(', ')} ran on ${machine}.`)
 }
 
 /** Replaces everything between this heading and the next one of its level. */
