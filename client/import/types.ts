@@ -10,6 +10,8 @@ export interface ImportedLine extends NewItem {
 export interface ImportedList {
   readonly name: string
   readonly lines: readonly ImportedLine[]
+  /** Set by a reader that had to guess which values are the items or their ticks. The preview then asks the user to check them. */
+  readonly uncertain?: boolean
 }
 
 /** A task exported by another app. A missing id is the empty string. */
