@@ -27,12 +27,29 @@ export const isDoneHeader = (name: string): boolean => DONE_COLUMN.test(name) ||
 /** Matches any of the words, after the optional emoji that planner apps put before a status. */
 const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
 
+const DATE = '(?:\\p{L}+,? )?(?:\\d{1,4}(?<separator>[./-])(?:\\d{1,2}|\\p{L}{3})\\k<separator>\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*'
+/**
+ * What programs write for "no date": a null, zeros, the year 1 or 9999, day zero of Unix (in any time zone), Excel or Windows, and
+ * Outlook's year 4501.
+ */
+const NO_DATE = [
+  '(?:null|nil|none|undefined|n/a)$|0+[./-]0+[./-]\\d',
+  '(?:\\p{L}+\\.?,? )*(?:\\d{1,2}[./ ,-]+(?:(?:\\d{1,2}|\\p{L}+)[./ ,-]+)?)?(?:000[01]|1601|1753|1899|190[04]|1969|1970|4501|9999)(?!\\d)',
+].join('|')
+const PLACEHOLDER_DATE = new RegExp(`^(?:${NO_DATE})`, 'iu')
+const ANY_DATE = anyOf(DATE)
+
+export const isPlaceholderDate = (value: string): boolean => PLACEHOLDER_DATE.test(value)
+
+/** Whether the value is a real date. A completion date only implies "done", so an explicit state beside it wins. */
+export const isDate = (value: string): boolean => ANY_DATE.test(value) && !isPlaceholderDate(value)
+
+/** Matches an explicit "done", or a completion date that is not a placeholder. */
 export const DONE_VALUE = anyOf(
   FINISHED,
   'true|wahr|vrai|verdadero|vero|verdadeiro|waar|sant|prawda|истина|[x×☒√✓✔☑✅][\\ufe0e\\ufe0f]?|[yj]|yes|ok|ja|oui|s[iíì]|sim|tak|да|はい|是|نعم|closed|resolved',
   '1|1[.,]0+|100(?:[.,]0+)? ?%',
-  // A completion date.
-  '(?:\\p{L}+,? )?(?:\\d{1,4}([./-])(?:\\d{1,2}|\\p{L}{3})\\1\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*',
+  `(?!${NO_DATE})${DATE}`,
 )
 
 export const OPEN_VALUE = anyOf(
