@@ -31,8 +31,8 @@ async function shoot({ page }: Tab, name: string): Promise<void> {
 
 /** Returns every sentence of the panel, the oldest first. */
 async function sentences(tab: Tab): Promise<readonly string[]> {
-  await panelOf(tab).getByText('Words', { exact: true }).click()
-  return panelOf(tab).getByRole('list', { name: 'Sentences' }).getByRole('button').allInnerTexts()
+  await panelOf(tab).getByText('Text', { exact: true }).click()
+  return panelOf(tab).getByRole('list', { name: 'Events' }).getByRole('button').allInnerTexts()
 }
 
 /** A snapshot of the panel: the current sentence, and the leader according to the diagram, the table and the summary line. */
@@ -95,9 +95,11 @@ test('a newly opened cluster panel shows all nodes and the right leader from its
       await scenario.until('all tabs have reported', async () => new Set((await shown()).map(({ clock }) => clock)).size > 5)
       const all = await shown()
       expect(new Set(all.map(({ boats }) => boats.length))).toEqual(new Set([3]))
-      expect(all.filter(({ boats, sentence }) => /gone|back|no leader/i.test([sentence, ...boats].join()))).toEqual([])
+      expect(
+        all.filter(({ boats, sentence }) => /gone|back|no leader|from a leader|for a leader/i.test([sentence, ...boats].join())),
+      ).toEqual([])
       expectAgreement(all, (await tab.status())!.id!)
-      await tab.page.getByText('Edits from before you opened this are here without their time.').waitFor()
+      await tab.page.getByText('Edits made before you opened this panel have no timestamp.').waitFor()
     }
   }))
 
@@ -123,7 +125,12 @@ test("after the leader's tab closes, the cluster panel narrates the candidacy, t
     expectAgreement(await shown(), (await watching!.status())!.id!)
     await shoot(watching!, 'watched-live')
     // The order of the sentences depends on the tabs' clocks, so only the tests with simulated tabs check it.
-    const told = [/is gone/, new RegExp(`asks? .*term ${term}`), new RegExp(`for .*term ${term}`), new RegExp(`leads term ${term}`)]
+    const told = [
+      /is gone/,
+      new RegExp(`requests? votes for term ${term}`),
+      new RegExp(`for .*term ${term}`),
+      new RegExp(`leads term ${term}`),
+    ]
     for (const [when, tab] of [
       ['during it', watching!],
       ['afterwards', later!],
@@ -137,7 +144,7 @@ test("after the leader's tab closes, the cluster panel narrates the candidacy, t
     }
     const name = await panelOf(later!).getByRole('table').locator('bdi').first().innerText()
     expect(await translatableUserText(later!.page, [name])).toEqual([])
-    await panelOf(later!).getByText('Picture', { exact: true }).click()
+    await panelOf(later!).getByText('Diagram', { exact: true }).click()
     expect(await translatableUserText(later!.page, [name])).toEqual([])
     await shoot(later!, 'watched-later')
   }))
@@ -148,9 +155,9 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     await first.cluster.click()
     await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
     expect(first.page.url()).toMatch(/\/lab$/)
-    await first.page.getByText('Tools work in practice').waitFor()
-    expect(await first.page.getByRole('toolbar', { name: 'Lab tools' }).count()).toBe(0)
-    await first.page.getByRole('button', { name: 'Begin a practice list' }).click()
+    await first.page.getByText('The tools work only in practice').waitFor()
+    expect(await first.page.getByRole('toolbar', { name: 'Practice tools' }).count()).toBe(0)
+    await first.page.getByRole('button', { name: 'Create a practice list' }).click()
     await first.page.waitForURL(/#practice[\w-]{14}$/)
     const tabs = [first, await scenario.open('A', 'A2', first.link), await scenario.open('A', 'A3', first.link)]
     await scenario.untilJoined(tabs)
@@ -170,7 +177,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
       const words = (await tab.status())!.id === old ? 'Only you right now' : '2 of 3 tabs in touch'
       await tab.page.getByRole('button', { name: `Cluster: ${words}` }).waitFor()
     }
-    await first.page.getByRole('button', { name: 'Mend everything' }).click()
+    await first.page.getByRole('button', { name: 'Repair all' }).click()
     await scenario.leader(tabs)
     await boat(old).click()
 

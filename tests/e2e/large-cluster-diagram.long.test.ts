@@ -26,7 +26,7 @@ function recordingOf(count: number, cutOff: number): Buffer {
 
 /** Counts the nodes and the overlapping or overflowing parts, and checks that the leader's name is visible. */
 const inspectDiagram = (page: Page) =>
-  page.getByRole('region', { name: 'Mesh' }).evaluate((mesh) => {
+  page.getByRole('region', { name: 'Network' }).evaluate((mesh) => {
     const bounds = mesh.getBoundingClientRect()
     const boats = [...mesh.querySelectorAll<HTMLElement>('[data-node]')]
     const named = boats.filter((boat) => boat.querySelector('b')!.checkVisibility({ visibilityProperty: true }))

@@ -65,7 +65,7 @@ test('when a newer build is deployed, the open page announces it, still loads it
     const slip = tab.notice('A newer Flotilla is ready')
     await slip.waitFor()
     await tab.page.getByRole('button', { name: /^Cluster:/ }).click()
-    await tab.page.getByRole('region', { name: 'Mesh' }).waitFor()
+    await tab.page.getByRole('region', { name: 'Network' }).waitFor()
     await slip.getByRole('button', { name: 'Reload' }).click()
     await scenario.until('the new build runs', async () => (await scripts()).every((src) => !before.includes(src)))
     await tab.page.getByRole('checkbox', { name: 'Tent' }).waitFor()

@@ -6,10 +6,10 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Presses Next until "Begin a practice list" appears, and presses that. */
+/** Presses Next until "Create a practice list" appears, and presses that. */
 async function finishPractice(scenario: Scenario): Promise<Tab> {
   const tab = await scenario.open('S', 'S1', `${scenario.url}#practice/kept-list`)
-  const begin = tab.page.getByRole('button', { name: 'Begin a practice list' })
+  const begin = tab.page.getByRole('button', { name: 'Create a practice list' })
   await tab.page.getByRole('button', { name: 'Next' }).waitFor()
   for (let presses = 0; presses < 60 && !(await begin.isVisible()); presses++) {
     await tab.page.getByRole('button', { name: 'Next' }).click()

@@ -19,7 +19,7 @@ async function openPractice(fixture: Scenario, scenario = ''): Promise<Page> {
 }
 
 const scenarioOf = (page: Page): Locator => page.getByRole('region', { name: 'Scenario' })
-const mesh = (page: Page): Locator => page.getByRole('region', { name: 'Mesh' })
+const mesh = (page: Page): Locator => page.getByRole('region', { name: 'Network' })
 
 /** Returns which text of the scenario is on screen, as "4 of 6". */
 const chapter = (page: Page): Promise<string> =>
@@ -78,7 +78,7 @@ describe('practice', () => {
       const { page, requests } = await fixture.open('S', 'S1')
       const link = page.getByRole('link', { name: 'See how tabs agree' })
       await link.click()
-      await page.getByText('In the beginning all are followers.').waitFor()
+      await page.getByText('All start as followers.').waitFor()
       expect(requests.filter((url) => /practice/i.test(url)).length).toBeGreaterThan(0)
       expect(await page.title()).toBe('Election · Practice · Flotilla')
       await toTheEnd(page)
@@ -102,7 +102,7 @@ describe('practice', () => {
       const narratorScripts = async (urls: readonly string[]): Promise<readonly string[]> => {
         const scripts = [...new Set(urls)].filter((url) => url.endsWith('.js'))
         const texts = await Promise.all(scripts.map(async (url) => (await fetch(url)).text()))
-        return scripts.filter((_, nth) => texts[nth]!.includes('heard no leader'))
+        return scripts.filter((_, nth) => texts[nth]!.includes('has not heard from a leader'))
       }
       expect(await narratorScripts(tab.requests)).toEqual([])
       await tab.cluster.click()
@@ -146,13 +146,13 @@ describe('practice', () => {
       const now = page.getByRole('status', { name: 'Now' })
       const narration: string[] = []
       await toTheEnd(page, MOUSE, async () => void narration.push(await now.innerText()))
-      await page.getByText('Words', { exact: true }).click()
-      const sentences = page.getByRole('list', { name: 'Sentences' }).getByRole('button')
+      await page.getByText('Text', { exact: true }).click()
+      const sentences = page.getByRole('list', { name: 'Events' }).getByRole('button')
       const all = await sentences.allInnerTexts()
       for (const text of narration) expect(all.filter((sentence) => sentence.endsWith(text)).length, text).toBeGreaterThan(0)
-      const written = /^\w+ writes “Rope” into its log, and sends it to all others\.$/
-      await sentences.filter({ hasText: 'into its log' }).click()
-      await page.getByText('Picture', { exact: true }).click()
+      const written = /^\w+ writes “Rope” to its log and sends it to the others\.$/
+      await sentences.filter({ hasText: 'to its log' }).click()
+      await page.getByText('Diagram', { exact: true }).click()
       expect(await now.innerText()).toMatch(written)
     }))
 
@@ -255,7 +255,7 @@ describe('practice', () => {
       await page.keyboard.press('Tab')
       await page.keyboard.press('Enter')
       await expect.poll(() => focused.innerText(), SOON).toContain('One will expire.')
-      const tools = page.getByRole('toolbar', { name: 'Lab tools' })
+      const tools = page.getByRole('toolbar', { name: 'Practice tools' })
       await tools.getByRole('button', { name: 'Partition' }).focus()
       const at = await mesh(page).getByRole('timer').innerText()
       for (const name of ['Cut a link', 'Pause']) {
@@ -275,7 +275,7 @@ describe('practice', () => {
       const asked = mesh(page).locator('path.ballot')
       expect([await asked.count(), await mesh(page).locator('line.ballot').count()]).toEqual([4, 4])
       expect(await asked.first().isVisible()).toBe(true)
-      await mesh(page).getByText('asks for a vote').waitFor()
+      await mesh(page).getByText('vote request').waitFor()
     }))
 
   test('on a phone, node labels stay on screen when the practice network is partitioned', () =>

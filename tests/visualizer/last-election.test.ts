@@ -16,7 +16,7 @@ const FIRST = [sentenceAt(0, 'leader', 'Two nodes. Ana leads in term 1.'), sente
 const ELECTION = [
   sentenceAt(9_000, 'log', 'Ana knows that “Rope” is committed.'),
   sentenceAt(9_100, 'deed', 'Ana is gone.'),
-  sentenceAt(9_300, 'election', 'Ben asks for votes, term 2.'),
+  sentenceAt(9_300, 'election', 'Ben requests votes for term 2.'),
   sentenceAt(9_310, 'elected', 'Ben has 2 of 3 votes. It leads term 2.'),
   sentenceAt(9_320, 'heartbeat', 'Ben sends heartbeats.'),
 ]

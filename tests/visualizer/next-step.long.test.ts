@@ -44,8 +44,8 @@ test('after a tool is used, Next shows its consequences one sentence at a time',
   const leader = run.playhead.frame.nodes.find(({ role }) => role === 'leader')!.id
   run.do([{ do: 'leave', node: leader }])
   await settle(run)
-  expect(sentenceOf(run)).toMatch(/leaves, and says farewell\.$/)
-  expect(await press(run)).toMatch(/is told to lead next\. It asks for votes, term 2\.$/)
+  expect(sentenceOf(run)).toMatch(/leaves and notifies the others\.$/)
+  expect(await press(run)).toMatch(/is asked to take over as leader\. It requests votes for term 2\.$/)
   run.close()
 })
 
@@ -84,9 +84,7 @@ test('the sleep button is disabled while the phone falls asleep, and enabled aga
 test('the one-edit scenario has a separate step for forwarding the edit to the leader', async () => {
   const run = await begin(scenarioOf('one-edit'), 'paper')
   await press(run)
-  expect(run.chapter.text).toMatch(
-    /^\w+ is a follower, so it writes nothing into its log by itself\. It sends the edit to the leader, \w+\.$/,
-  )
+  expect(run.chapter.text).toMatch(/^\w+ is a follower, so it cannot add to the log itself\. It sends the edit to the leader, \w+\.$/)
   expect(run.playhead.frame.flights.map(({ type }) => type)).toContain('Propose')
   run.close()
 })

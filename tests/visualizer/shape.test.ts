@@ -65,7 +65,7 @@ test('an entry that a majority has stored is not shown as committed until its le
 test('a side of a partition can commit if it has a majority of the voters, regardless of learners', () => {
   const voters = ['ana', 'ben', 'chi']
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) => drawn(id, { voters }))
-  expect(describeSide(frameOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot')
+  expect(describeSide(frameOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot commit')
   expect(describeSide(frameOf({ nodes }), ['ben', 'chi'])).toBe('2 of 3 can commit')
 })
 
@@ -80,8 +80,8 @@ test("a follower's status shows its remaining timeout once its leader cannot rea
 
 test('E10: the legend and the node status do not call a pre-vote a vote', () => {
   const asking = drawn('ana', { role: 'pre-candidate', term: 4 })
-  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'asks whether it could win', yes: 'yes', no: 'no' })
-  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('asks for a vote')
+  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben')] }))).toEqual({ asks: 'pre-vote request', yes: 'yes', no: 'no' })
+  expect(votesLegend(frameOf({ nodes: [asking, drawn('ben', { role: 'candidate' })] }))?.asks).toBe('vote request')
   expect(votesLegend(frameOf({ nodes: [drawn('ben')] }))).toBeNull()
-  expect(briefNodeStatus(asking, frameOf({ nodes: [asking] }), nameOf)).toBe('asks about term 5')
+  expect(briefNodeStatus(asking, frameOf({ nodes: [asking] }), nameOf)).toBe('term 5 pre-vote')
 })

@@ -2,9 +2,9 @@
 import { ENGLISH } from '../playback/narration-en.ts'
 
 const ENTRY = {
-  noop: 'the first entry of its leader',
+  noop: 'the leader’s first entry',
   configuration: 'the list of members',
-  level: 'the version that all tabs understand',
+  level: 'the version that all tabs support',
   checksum: 'a checksum',
   command: '',
 } as const
@@ -21,18 +21,18 @@ export const en = {
     stop: 'Stop',
     next: 'Next',
     tools: 'Tools',
-    shownAs: 'Shown as',
-    picture: 'Picture',
-    words: 'Words',
+    shownAs: 'View',
+    picture: 'Diagram',
+    words: 'Text',
     now: 'Now',
     clock: 'Clock',
     fullSpeed: 'full speed',
-    moment: 'Moment',
+    moment: 'Playback position',
     viewer: 'Viewer',
-    mesh: 'Mesh',
+    mesh: 'Network',
     logs: 'Logs',
     timeline: 'Timeline',
-    sentences: 'Sentences',
+    sentences: 'Events',
   },
 
   /** The live view of a list's real tabs. */
@@ -40,25 +40,25 @@ export const en = {
     cluster: 'Cluster',
     close: 'Close cluster',
     election: 'Last election',
-    beside: 'Beside the list',
+    beside: 'Show beside list',
     thisTab: 'this tab',
     /** Short form of `thisTab`, for a node's label. */
     you: 'you',
     save: 'Save recording',
-    saved: 'Recording of a cluster',
-    earlier: 'Edits from before you opened this are here without their time.',
-    notHere: 'Tools work in practice, so that nobody’s real list is cut.',
+    saved: 'Cluster recording',
+    earlier: 'Edits made before you opened this panel have no timestamp.',
+    notHere: 'The tools work only in practice, so they cannot disrupt a real list.',
     practice: 'Open practice',
-    practiceList: 'Begin a practice list',
+    practiceList: 'Create a practice list',
     nameOfPractice: 'Practice',
-    obeyed: 'This is a practice list: open it in several tabs, and what you do here happens to them. To crash a tab, close it.',
+    obeyed: 'This is a practice list: open it in several tabs, and the tools will act on them. To crash a tab, close it.',
   },
 
   roles: { follower: 'Follower', candidate: 'Candidate', leader: 'Leader', learner: 'Learner', gone: 'Gone', paused: 'Paused' },
   /** Node status details, shown after the role. */
   standing: {
     after: (role: string, more: string) => `${role}, ${more}`,
-    asks: (term: number) => `asks about term ${term}`,
+    asks: (term: number) => `term ${term} pre-vote`,
     term: (term: number) => `term ${term}`,
     noVote: 'no vote',
     votedFor: (name: string) => `voted for ${name}`,
@@ -69,7 +69,7 @@ export const en = {
     campaigns: (name: string, term: number, votes: number, voters: number) =>
       `${name} is a candidate in term ${term} and has ${votes} of ${voters} votes.`,
     noLeader: 'There is no leader.',
-    nobody: 'Nobody is there yet.',
+    nobody: 'There are no nodes yet.',
     count: (n: number) => `${nodes(n)}.`,
     followers: (n: number, term: number) => `${nodes(n)} ${n === 1 ? 'is a follower' : 'are followers'} in term ${term}.`,
   },
@@ -82,7 +82,7 @@ export const en = {
       const what = text === '' ? ENTRY[kind] : `“${text}”`
       return `Entry ${index}, term ${term}${what === '' ? '' : `: ${what}`}. In ${stored} of ${of} logs, ${isCommitted ? 'committed' : 'not committed here yet'}`
     },
-    side: (there: number, of: number, can: boolean) => `${there} of ${of} ${can ? 'can commit' : 'cannot'}`,
+    side: (there: number, of: number, can: boolean) => `${there} of ${of} ${can ? 'can commit' : 'cannot commit'}`,
   },
 
   table: {
@@ -91,7 +91,7 @@ export const en = {
     term: 'Term',
     log: 'Log',
     commit: 'Commit',
-    cut: 'cut',
+    cut: 'partition',
     /** Legend for the log cells. */
     entry: 'entry, with its term',
     open: 'not committed',
@@ -100,39 +100,39 @@ export const en = {
   },
 
   tools: {
-    toolbar: 'Lab tools',
-    hint: 'Press boats, then a tool',
+    toolbar: 'Practice tools',
+    hint: 'Select boats, then a tool',
     partition: 'Partition',
     cut: 'Cut a link',
     pause: 'Pause',
     resume: 'Resume',
-    slow: 'Slow',
-    quick: 'Not slow',
+    slow: 'Slow down',
+    quick: 'Normal speed',
     crash: 'Crash',
-    open: 'Start again',
+    open: 'Restart',
     leave: 'Leave',
     add: 'Add an item',
-    lose: 'Lose some',
-    loseNone: 'Lose none',
-    mend: 'Mend everything',
+    lose: 'Drop messages',
+    loseNone: 'Stop dropping',
+    mend: 'Repair all',
   },
 
   legend: {
-    couldWin: 'asks whether it could win',
+    couldWin: 'pre-vote request',
     yes: 'yes',
     no: 'no',
-    asks: 'asks for a vote',
-    gives: 'gives it',
-    refuses: 'refuses it',
+    asks: 'vote request',
+    gives: 'granted',
+    refuses: 'denied',
     beat: 'heartbeat',
     entries: 'entries',
-    answer: 'answer',
+    answer: 'response',
     edit: 'edit',
     other: 'other message',
   },
 
   /** Timeline labels for user actions. */
-  marks: { cut: 'cut', mend: 'mended', pause: 'paused', crash: 'crash', leave: 'left', open: 'started', slow: 'slow', lose: 'losses' },
+  marks: { cut: 'cut', mend: 'repaired', pause: 'paused', crash: 'crashed', leave: 'left', open: 'restarted', slow: 'slow', lose: 'drops' },
 
   guide: {
     practice: 'Practice',
@@ -141,13 +141,13 @@ export const en = {
     scenario: 'Scenario',
     scenarios: 'Scenarios',
     others: (title: string) => `${title}: other scenarios`,
-    ownTabs: 'Now with tabs of your own: open one list in five of them, press the boats above it, and close the leader’s tab.',
+    ownTabs: 'Now try real tabs: open one list in five tabs, press the boats above it, and close the leader’s tab.',
     fullSpeed: 'Full speed',
     rules: 'Rules:',
-    paper: 'of the Raft paper',
-    ours: 'of real tabs',
-    aboutPaper: 'A node whose timer expires asks for votes at once.',
-    aboutOurs: 'A node first asks whether it could win, and waits for less when it is told that the leader is gone.',
+    paper: 'Raft paper',
+    ours: 'Real tabs',
+    aboutPaper: 'A node whose timer expires requests votes immediately.',
+    aboutOurs: 'A node first asks whether it could win, and waits less if it learns that the leader is gone.',
   },
 
   files: {

@@ -20,23 +20,23 @@ export type VoteRefusalReason =
 
 const WHY = {
   'no-leader': 'waits for a leader',
-  'never-heard': 'heard no leader before its election timer expired',
-  told: 'is told to lead next',
-  'would-win': 'hears that a majority would vote for it',
+  'never-heard': 'timed out waiting for a leader',
+  told: 'is asked to take over as leader',
+  'would-win': 'learns that a majority would vote for it',
 } as const
 
 function why(reason: CampaignReason): string {
   if (reason.is === 'did-not-win') return `did not win term ${reason.term} within ${reason.ms} ms`
-  if (reason.is === 'silence') return `heard no leader for ${reason.ms} ms`
-  return reason.is === 'leader-gone' ? `was told that ${reason.name} is gone` : WHY[reason.is]
+  if (reason.is === 'silence') return `has not heard from a leader for ${reason.ms} ms`
+  return reason.is === 'leader-gone' ? `learned that ${reason.name} is gone` : WHY[reason.is]
 }
 
 function whyNot(reason: VoteRefusalReason): string {
   switch (reason.is) {
     case 'later-term':
-      return `it is in term ${reason.term} already`
+      return `it is already in term ${reason.term}`
     case 'own-vote':
-      return `it votes for itself in term ${reason.term}`
+      return `it has voted for itself in term ${reason.term}`
     case 'other-vote':
       return `it has voted for ${reason.name} in term ${reason.term}`
     case 'newer-log':
@@ -50,9 +50,9 @@ function listed(words: readonly string[]): string {
 }
 
 const UNTYPED: { readonly [kind in Cell['kind']]: string } = {
-  noop: 'its first, empty entry',
+  noop: 'its empty first entry',
   configuration: 'the new list of members',
-  level: 'the version that all tabs understand',
+  level: 'the version that all tabs support',
   checksum: 'a checksum of the list',
   command: 'an edit',
 }
@@ -75,147 +75,148 @@ export const ENGLISH = {
   turns: {
     isGone: (who: string) => `${who} is gone.`,
     isBack: (who: string, term: number) => `${who} is back, as a follower in term ${term}.`,
-    handsOver: (who: string, to: string) => `${who} asks ${to} to lead next.`,
-    asksForVotes: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It asks for votes, term ${term}.`,
+    handsOver: (who: string, to: string) => `${who} asks ${to} to take over as leader.`,
+    asksForVotes: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It requests votes for term ${term}.`,
     asksWhether: (who: string, reason: CampaignReason, term: number) => `${who} ${why(reason)}. It asks whether it could win term ${term}.`,
-    asksAgain: (who: string, term: number) => `A majority has not said yes to ${who}. It asks again whether it could win term ${term}.`,
+    asksAgain: (who: string, term: number) => `No majority has said yes to ${who}. It asks again whether it could win term ${term}.`,
     votes: (who: string, areMany: boolean, candidate: string, term: number) =>
-      `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, term ${term}.`,
+      `${who} ${areMany ? 'vote' : 'votes'} for ${candidate} in term ${term}.`,
     learnerVotes: (who: string, areMany: boolean, candidate: string) =>
-      `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'votes of learners do' : 'the vote of a learner does'} not count.`,
+      `${who} ${areMany ? 'vote' : 'votes'} for ${candidate}, but ${areMany ? 'learners’ votes do' : 'a learner’s vote does'} not count.`,
     refuses: (who: string, candidate: string, reason: VoteRefusalReason) => `${who} does not vote for ${candidate}: ${whyNot(reason)}.`,
     /** `leaderlessMs`: how long the cluster had no leader, or null if unknown. */
     leads: (who: string, votes: number, voters: number, term: number, leaderlessMs: number | null) =>
-      `${who} has ${votes} of ${voters} votes. It leads term ${term}.${leaderlessMs === null ? '' : ` Nobody had led for ${leaderlessMs} ms.`}`,
+      `${who} has ${votes} of ${voters} votes. It leads term ${term}.${leaderlessMs === null ? '' : ` There was no leader for ${leaderlessMs} ms.`}`,
     /** `why`: the higher term that the leader saw, or another reason. */
     stepsDown: (who: string, why: number | 'unanswered' | 'removed') => {
-      const reason = { unanswered: 'was not answered by a majority', removed: 'is no voter any more' }
-      return `${who} ${typeof why === 'number' ? `heard of term ${why}` : reason[why]}, and becomes a follower.`
+      const reason = { unanswered: 'got no response from a majority', removed: 'is no longer a voter' }
+      return `${who} ${typeof why === 'number' ? `learns of term ${why}` : reason[why]} and becomes a follower.`
     },
-    givesUp: (who: string, term: number) => `${who} heard of term ${term}, and asks for votes no more.`,
+    givesUp: (who: string, term: number) => `${who} learns of term ${term} and stops requesting votes.`,
     follows: (who: string, areMany: boolean, leader: string, term: number) =>
-      `${who} ${areMany ? 'follow' : 'follows'} ${leader}, term ${term}.`,
+      `${who} ${areMany ? 'follow' : 'follows'} ${leader} in term ${term}.`,
     heartbeats: (who: string, unreachable: string, later: string) => {
       const ends = [
         unreachable === '' ? '' : ` They do not reach ${unreachable}.`,
-        later === '' ? '' : ` ${later} will refuse them, being in a later term.`,
+        later === '' ? '' : ` ${later} will reject them because their term is out of date.`,
       ]
-      return `${who} sends heartbeats${ends.join('') === '' ? ', so that the others start their timers again.' : `.${ends.join('')}`}`
+      return `${who} sends heartbeats${ends.join('') === '' ? ', which reset the others’ timers.' : `.${ends.join('')}`}`
     },
   },
 
   /** Sentences about replication. `edits` is already quoted. */
   log: {
     given: (who: string, count: number, edits: string | null) =>
-      `${who} is given ${count === 1 ? 'an edit' : `${count} edits`}${edits === null ? '' : `: ${edits}`}.`,
+      `${who} receives ${count === 1 ? 'an edit' : `${count} edits`}${edits === null ? '' : `: ${edits}`}.`,
     passesOn: (who: string, edits: string, leader: string) => `${who} sends ${edits} to the leader, ${leader}.`,
-    drops: (who: string, edits: string) => `${who} drops ${edits}: it was never committed.`,
+    drops: (who: string, edits: string) => `${who} discards ${edits}: it was never committed.`,
     writes: (who: string, edits: string, sends: boolean) =>
-      `${who} writes ${edits} into its log${sends ? ', and sends it to all others' : ''}.`,
+      `${who} writes ${edits} to its log${sends ? ' and sends it to the others' : ''}.`,
     stored: (who: string, areMany: boolean, edits: string) => `${who} ${areMany ? 'have' : 'has'} stored ${edits}.`,
     commits: (who: string, entries: string, count: number) =>
-      `${who} knows that a majority has stored ${entries}. So ${count > 1 ? 'they are committed, and stay' : 'it is committed, and stays'}.`,
+      `${who} knows that a majority has stored ${entries}, so ${count > 1 ? 'they are' : 'it is'} committed.`,
     /** Raft §5.4.2: entries of earlier terms are committed only through an entry of the leader's own term. */
     commitsEarlier: (who: string, entries: string) =>
-      `${who} knows that a majority has stored an entry of its own term. So this one is committed, and all before it: ${entries}.`,
+      `${who} knows that a majority has stored an entry of its own term. That entry and all earlier ones are now committed: ${entries}.`,
     hearsCommitted: (who: string, areMany: boolean, edits: string, count: number) =>
-      `${who} ${areMany ? 'hear' : 'hears'} that ${edits} ${count > 1 ? 'are' : 'is'} committed.`,
+      `${who} ${areMany ? 'learn' : 'learns'} that ${edits} ${count > 1 ? 'are' : 'is'} committed.`,
   },
 
   deeds: {
     cutLink: (one: string, other: string) => `The link between ${one} and ${other} is cut.`,
-    cutNetwork: (some: string, others: string) => `The network is cut. On one side: ${some}; on the other: ${others}.`,
-    mend: 'The network is whole again.',
-    slow: (who: string, ms: number) => `Messages to and from ${who} take ${ms} ms more.`,
-    quick: (who: string) => `${who} is as fast as before.`,
-    lose: (percent: number) => `${percent} % of all messages are lost.`,
-    loseNone: 'No messages are lost any more.',
-    pause: (who: string) => `${who} is paused: it neither hears nor does anything.`,
-    resume: (who: string) => `${who} goes on.`,
+    cutNetwork: (some: string, others: string) => `The network is partitioned. On one side: ${some}; on the other: ${others}.`,
+    mend: 'The network is repaired.',
+    slow: (who: string, ms: number) => `Messages to and from ${who} are delayed by ${ms} ms.`,
+    quick: (who: string) => `${who} is back to normal speed.`,
+    lose: (percent: number) => `${percent}% of all messages are dropped.`,
+    loseNone: 'Messages are no longer dropped.',
+    pause: (who: string) => `${who} is paused: it sends and receives nothing.`,
+    resume: (who: string) => `${who} resumes.`,
     crash: (who: string) => `${who} crashes.`,
-    leave: (who: string) => `${who} leaves, and says farewell.`,
-    open: (who: string) => `${who} is started again.`,
+    leave: (who: string) => `${who} leaves and notifies the others.`,
+    open: (who: string) => `${who} restarts.`,
   },
 
   offers: {
     add: (text: string) => `Add “${text}”`,
     addBoth: (one: string, other: string) => `Add “${one}” and “${other}”`,
     crash: (who: string) => `Crash ${who}`,
-    cut: 'Cut',
-    mend: 'Mend',
-    pause: (who: string) => `Let ${who} sleep`,
+    cut: 'Split',
+    mend: 'Repair',
+    pause: (who: string) => `Put ${who} to sleep`,
     resume: (who: string) => `Resume ${who}`,
-    open: (who: string) => `Start ${who} again`,
+    open: (who: string) => `Restart ${who}`,
   },
 
   titles: {
     election: 'Election',
     'one-edit': 'One edit',
-    'leader-gone': 'The leader is gone',
+    'leader-gone': 'Leader failure',
     'split-vote': 'Split vote',
-    'cut-in-two': 'Cut in two',
+    'cut-in-two': 'Network partition',
     'kept-list': 'Kept on a server',
   },
   election: {
     purpose:
-      'Each boat is a tab with a copy of one list. They choose a leader, so that all agree on every edit, in one order. In the beginning all are followers.',
+      'Each boat is a tab with a copy of one list. They elect a leader so that all apply the same edits in the same order. All start as followers.',
     timers:
-      'Each waits for a leader until its election timeout ends: 150 to 300 ms, drawn by lot each time. The ring around a boat is the time that it has left.',
+      'Each waits for a leader until its election timeout expires: a random 150 to 300 ms each time. The ring around a boat shows the time left.',
     candidate: (who: string, term: number) =>
-      `${who}’s timer expired first. As a candidate, it begins term ${term}, votes for itself and asks every other node for its vote.`,
+      `${who}’s timer expired first. As a candidate, it starts term ${term}, votes for itself and asks every other node for its vote.`,
     votes:
-      'A node has one vote a term, and gives none to a candidate whose log is older than its own. It takes three of five to win, so no term has two leaders.',
+      'A node votes once per term, and never for a candidate whose log is older than its own. It takes three of five to win, so no term has two leaders.',
     leader: (who: string) =>
       `${who} leads. An AppendEntries message with its first entry tells the others. Later ones without entries are its heartbeats.`,
-    heartbeats: 'Whoever hears a heartbeat starts its timer again. As long as they come in time, nobody else becomes a candidate.',
+    heartbeats: 'Each heartbeat resets a follower’s timer. As long as they arrive in time, no other node becomes a candidate.',
   },
   oneEdit: {
-    add: 'All changes go through the leader. Add an item at a follower.',
+    add: 'All changes go through the leader. Add an item on a follower.',
     sends: (who: string, leader: string) =>
-      `${who} is a follower, so it writes nothing into its log by itself. It sends the edit to the leader, ${leader}.`,
-    written: (who: string) => `${who} wrote it into its log. It is not committed yet: the cell is hatched.`,
+      `${who} is a follower, so it cannot add to the log itself. It sends the edit to the leader, ${leader}.`,
+    written: (who: string) => `${who} wrote it to its log. It is not committed yet: the cell is hatched.`,
     committed: (who: string) =>
-      `${who} wrote it, and knows that a majority has stored it. So it is committed: it stays, whoever leads next. ${who} tells the others.`,
+      `${who} wrote it and knows that a majority has stored it, so it is committed: no later leader can undo it. ${who} tells the others.`,
     known: 'Every node knows that it is committed. Now it is on every list.',
   },
   leaderGone: {
-    stop: (who: string) => `${who} leads for as long as the others hear its heartbeats. Stop it.`,
-    farewell: (who: string) => `${who} said farewell and named who is to lead next. That node need not wait for its timer.`,
-    silence: 'The others hear no heartbeats, so nothing starts their timers again. One will expire.',
-    asks: (who: string, term: number) => `${who} asks for votes, term ${term}. It still needs three of five: the missing node counts.`,
+    stop: (who: string) => `${who} leads as long as the others receive its heartbeats. Stop it.`,
+    farewell: (who: string) => `${who} named a successor before leaving. That node does not have to wait for its timer.`,
+    silence: 'The others receive no heartbeats, so nothing resets their timers. One will expire.',
+    asks: (who: string, term: number) =>
+      `${who} requests votes for term ${term}. It still needs three of five: the missing node still counts.`,
     bringBack: (who: string, term: number, old: string) => `${who} leads term ${term}. Bring ${old} back.`,
-    leadsStill: (who: string, term: number) => `${who} is back before anybody could take its place, and leads term ${term}.`,
-    follows: (who: string) => `${who} is a follower now, and gets what it missed. Five nodes go on while three of them are in touch.`,
+    leadsStill: (who: string, term: number) => `${who} returned before another node took over, and leads term ${term}.`,
+    follows: (who: string) => `${who} is now a follower and catches up. A cluster of five keeps working while three nodes are connected.`,
   },
   splitVote: {
     together: 'Four nodes: a majority is three. Two timers are about to expire together.',
-    both: 'Both ask for votes. A node has one vote in each term, and gives it to the candidate that asks first.',
-    nobody: 'Two votes each, and no more in this term: nobody wins. They wait for new timeouts, drawn by lot.',
+    both: 'Both request votes. A node votes once per term, for the first candidate that asks.',
+    nobody: 'Two votes each, and none left in this term: nobody wins. They wait for new random timeouts.',
     notSplit: (who: string, term: number) =>
-      `${who} won term ${term} at once: this time the vote was not split. Press the scenario’s name to begin again.`,
+      `${who} won term ${term} at once: this time the vote was not split. Press the scenario’s name to start over.`,
     won: (who: string, term: number) =>
-      `${who} was first this time, and leads term ${term}. Timeouts are drawn by lot so that this seldom takes long.`,
+      `${who} was first this time, and leads term ${term}. Timeouts are random, so a split vote rarely repeats.`,
   },
   cutInTwo: {
-    cut: 'Cut the network: the leader and one follower here, three there.',
-    silence: (others: string, old: string) => `${others} hear no heartbeats from ${old}. One of their timers will expire.`,
+    cut: 'Split the network: the leader and one follower, and the other three.',
+    silence: (others: string, old: string) => `${others} receive no heartbeats from ${old}. One of their timers will expire.`,
     twoLeaders: 'Two leaders, in different terms. Add an item on each side.',
     /** `few`: how many nodes of five are on the side without a majority. */
     onlyOne: (agreed: string, waiting: string, few: number) =>
-      `“${agreed}” is committed: a majority of five has stored it. “${waiting}” is not: ${few} of 5 are no majority. Mend the cut.`,
-    laterTerm: (old: string) => `${old} heard a later term and became a follower. Its log must match the new leader’s.`,
-    rolledBack: (text: string) => `“${text}” was rolled back, as only uncommitted entries are. The tab it was typed in has sent it again.`,
-    leadsStill: (old: string) => `The network is whole again before anybody else could lead: ${old} still does.`,
-    same: 'All follow one leader again, and every log is the same.',
-    onEveryList: (edits: number) => `${edits === 2 ? 'Both' : 'All'} are on every list, once, in one order.`,
+      `“${agreed}” is committed: a majority of five has stored it. “${waiting}” is not: ${few} of 5 is not a majority. Repair the network.`,
+    laterTerm: (old: string) => `${old} saw a higher term and became a follower. Its log must match the new leader’s.`,
+    rolledBack: (text: string) => `“${text}” was not committed, so it was rolled back. The tab it was typed in has sent it again.`,
+    leadsStill: (old: string) => `The network was repaired before another node took over: ${old} still leads.`,
+    same: 'All nodes follow one leader again, and all logs match.',
+    onEveryList: (edits: number) => `${edits === 2 ? 'Both' : 'All'} are on every list, once, in the same order.`,
   },
   keptList: {
     leads: (server: string, phone: string) =>
-      `${server}, the lighthouse, is a server: it is always on, and leads. The boats are phones. Let ${phone} fall asleep.`,
-    noVote: (phone: string, next: string) => `A phone that sleeps has no vote. So nobody waits for ${phone}. Let ${next} fall asleep, too.`,
+      `${server}, the lighthouse, is a server: it is always on, and leads. The boats are phones. Put ${phone} to sleep.`,
+    noVote: (phone: string, next: string) => `A sleeping phone has no vote, so nobody waits for ${phone}. Put ${next} to sleep, too.`,
     add: (phone: string) => `Only ${phone} is awake. Add an item there.`,
-    agreed: (text: string) => `“${text}” is agreed all the same, because the server has stored it. Wake the phones.`,
-    woken: 'The phones are awake, and have it, too.',
+    agreed: (text: string) => `“${text}” is still agreed, because the server has stored it. Wake the phones.`,
+    woken: 'The phones are awake and have the item, too.',
   },
 }
 

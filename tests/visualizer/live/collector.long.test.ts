@@ -52,10 +52,10 @@ test.each([
   const sentences = narrated(collector)
   const places = [
     `${old.id} is gone.`,
-    `asks for votes, term ${currentTerm}.`,
-    `for ${id}, term ${currentTerm}.`,
-    `${id} has 3 of 5 votes. It leads term ${currentTerm}. Nobody had led for `,
-    `follow ${id}, term ${currentTerm}.`,
+    `requests votes for term ${currentTerm}.`,
+    `for ${id} in term ${currentTerm}.`,
+    `${id} has 3 of 5 votes. It leads term ${currentTerm}. There was no leader for `,
+    `follow ${id} in term ${currentTerm}.`,
   ].map((expected) => sentences.findIndex((text) => text.includes(expected)))
   expect(places, sentences.join('\n')).toEqual(places.toSorted((a, b) => a - b))
   expect(places[0], sentences.join('\n')).toBeGreaterThanOrEqual(0)
@@ -99,7 +99,7 @@ test("a past election's vote request is narrated once, even if the candidate's o
   const { id, currentTerm } = leader.node
   const sentences = narrated(collector)
   expect(
-    sentences.filter((text) => text.startsWith(id) && text.includes(`asks for votes, term ${currentTerm}`)),
+    sentences.filter((text) => text.startsWith(id) && text.includes(`requests votes for term ${currentTerm}`)),
     sentences.join('\n'),
   ).toHaveLength(1)
   collector.close()
@@ -160,8 +160,8 @@ test.each([4, 5, 6])('a transcript built live during an election equals one buil
   const { id, currentTerm } = tabs.leader!.node
   for (const expected of [
     `${old.node.id} is gone.`,
-    `asks for votes, term ${currentTerm}.`,
-    `for ${id}, term ${currentTerm}.`,
+    `requests votes for term ${currentTerm}.`,
+    `for ${id} in term ${currentTerm}.`,
     `It leads term ${currentTerm}.`,
   ])
     expect(sentences().join('\n')).toContain(expected)
@@ -207,11 +207,11 @@ test('with two browsers, a killed leader is shown as gone within two seconds, an
   expect(did.slice(did.indexOf(`${id} is gone`)), sentences().join('\n')).toEqual([
     `${id} is gone`,
     `${id} is back, as a follower in term ${old.node.currentTerm}`,
-    `${id} votes for ${leader}, term ${currentTerm}`,
+    `${id} votes for ${leader} in term ${currentTerm}`,
   ])
   // E6: both voters are needed. The other three nodes are learners.
   expect(sentences().join('\n')).toContain(`${leader} has 2 of 2 votes.`)
-  expect(sentences().join('\n')).toMatch(new RegExp(`votes? for ${leader}, but .* learners? do(?:es)? not count`))
+  expect(sentences().join('\n')).toMatch(new RegExp(`votes? for ${leader}, but .* do(?:es)? not count`))
   const { timeline } = collector.timeline
   const most = timeline.events.map(({ at }) => timeline.frameAt(at).nodes.map(({ votes }) => votes.length))
   expect(Math.max(...most.flat())).toBeLessThanOrEqual(2)

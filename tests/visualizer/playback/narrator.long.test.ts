@@ -56,23 +56,23 @@ test('narrates an election, a leader crash and an edit', async () => {
   ])
   expect(withoutHeartbeats(sentences)).toMatchInlineSnapshot(`
     [
-      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
-      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana timed out waiting for a leader. It requests votes for term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana in term 1.",
       "Ana has 3 of 5 votes. It leads term 1.",
-      "Ben, Chi, Dov and Eve follow Ana, term 1.",
-      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ben, Chi, Dov and Eve follow Ana in term 1.",
+      "Ana knows that a majority has stored its empty first entry, so it is committed.",
       "Ana crashes.",
-      "Ben heard no leader for 161 ms. It asks for votes, term 2.",
-      "Chi, Dov and Eve vote for Ben, term 2.",
-      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 192 ms.",
-      "Chi, Dov and Eve follow Ben, term 2.",
-      "Ben knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "Eve is given an edit: “Rope”. Eve sends “Rope” to the leader, Ben.",
-      "Ben writes “Rope” into its log, and sends it to all others.",
+      "Ben has not heard from a leader for 161 ms. It requests votes for term 2.",
+      "Chi, Dov and Eve vote for Ben in term 2.",
+      "Ben has 3 of 5 votes. It leads term 2. There was no leader for 192 ms.",
+      "Chi, Dov and Eve follow Ben in term 2.",
+      "Ben knows that a majority has stored its empty first entry, so it is committed.",
+      "Eve receives an edit: “Rope”. Eve sends “Rope” to the leader, Ben.",
+      "Ben writes “Rope” to its log and sends it to the others.",
       "Chi, Dov and Eve have stored “Rope”.",
-      "Ben knows that a majority has stored “Rope”. So it is committed, and stays.",
-      "Eve hears that “Rope” is committed.",
-      "Chi and Dov hear that “Rope” is committed.",
+      "Ben knows that a majority has stored “Rope”, so it is committed.",
+      "Eve learns that “Rope” is committed.",
+      "Chi and Dov learn that “Rope” is committed.",
     ]
   `)
 })
@@ -85,30 +85,30 @@ test('narrates a partition, and the rollback and resend of an edit from the mino
   ])
   expect(withoutHeartbeats(sentences)).toMatchInlineSnapshot(`
     [
-      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
-      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana timed out waiting for a leader. It requests votes for term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana in term 1.",
       "Ana has 3 of 5 votes. It leads term 1.",
-      "Ben, Chi, Dov and Eve follow Ana, term 1.",
-      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "The network is cut. On one side: Ana and Ben; on the other: Chi, Dov and Eve.",
-      "Ben is given an edit: “Kite”. Ben sends “Kite” to the leader, Ana.",
-      "Ana writes “Kite” into its log, and sends it to all others.",
+      "Ben, Chi, Dov and Eve follow Ana in term 1.",
+      "Ana knows that a majority has stored its empty first entry, so it is committed.",
+      "The network is partitioned. On one side: Ana and Ben; on the other: Chi, Dov and Eve.",
+      "Ben receives an edit: “Kite”. Ben sends “Kite” to the leader, Ana.",
+      "Ana writes “Kite” to its log and sends it to the others.",
       "Ben has stored “Kite”.",
-      "Dov heard no leader for 214 ms. It asks for votes, term 2.",
-      "Chi and Eve vote for Dov, term 2.",
+      "Dov has not heard from a leader for 214 ms. It requests votes for term 2.",
+      "Chi and Eve vote for Dov in term 2.",
       "Dov has 3 of 5 votes. It leads term 2.",
-      "Chi and Eve follow Dov, term 2.",
-      "Dov knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "The network is whole again.",
-      "Ana heard of term 2, and becomes a follower.",
-      "Ana and Ben follow Dov, term 2. Ben sends “Kite” to the leader, Dov.",
-      "Ana drops “Kite”: it was never committed.",
-      "Dov writes “Kite” into its log, and sends it to all others.",
+      "Chi and Eve follow Dov in term 2.",
+      "Dov knows that a majority has stored its empty first entry, so it is committed.",
+      "The network is repaired.",
+      "Ana learns of term 2 and becomes a follower.",
+      "Ana and Ben follow Dov in term 2. Ben sends “Kite” to the leader, Dov.",
+      "Ana discards “Kite”: it was never committed.",
+      "Dov writes “Kite” to its log and sends it to the others.",
       "Ana, Chi and Eve have stored “Kite”.",
-      "Ben drops “Kite”: it was never committed.",
+      "Ben discards “Kite”: it was never committed.",
       "Ben has stored “Kite”.",
-      "Dov knows that a majority has stored “Kite”. So it is committed, and stays.",
-      "Ana, Ben, Chi and Eve hear that “Kite” is committed.",
+      "Dov knows that a majority has stored “Kite”, so it is committed.",
+      "Ana, Ben, Chi and Eve learn that “Kite” is committed.",
     ]
   `)
 })
@@ -118,21 +118,21 @@ test('narrates a split vote and the election after it', async () => {
   const { practice } = (await findSeed(scenario, 'paper', 50))!
   expect(await narrate(practice, 450)).toMatchInlineSnapshot(`
     [
-      "Ana heard no leader before its election timer expired. It asks for votes, term 1.",
-      "Chi heard no leader before its election timer expired. It asks for votes, term 1.",
-      "Chi does not vote for Ana: it votes for itself in term 1.",
-      "Ben votes for Chi, term 1.",
-      "Ana does not vote for Chi: it votes for itself in term 1.",
-      "Dov votes for Ana, term 1. Dov does not vote for Chi: it has voted for Ana in term 1.",
+      "Ana timed out waiting for a leader. It requests votes for term 1.",
+      "Chi timed out waiting for a leader. It requests votes for term 1.",
+      "Chi does not vote for Ana: it has voted for itself in term 1.",
+      "Ben votes for Chi in term 1.",
+      "Ana does not vote for Chi: it has voted for itself in term 1.",
+      "Dov votes for Ana in term 1. Dov does not vote for Chi: it has voted for Ana in term 1.",
       "Ben does not vote for Ana: it has voted for Chi in term 1.",
-      "Dov heard no leader before its election timer expired. It asks for votes, term 2.",
-      "Chi heard of term 2, and asks for votes no more.",
-      "Ben and Chi vote for Dov, term 2.",
-      "Ana heard of term 2, and asks for votes no more.",
-      "Ana votes for Dov, term 2.",
+      "Dov timed out waiting for a leader. It requests votes for term 2.",
+      "Chi learns of term 2 and stops requesting votes.",
+      "Ben and Chi vote for Dov in term 2.",
+      "Ana learns of term 2 and stops requesting votes.",
+      "Ana votes for Dov in term 2.",
       "Dov has 3 of 4 votes. It leads term 2.",
-      "Ana, Ben and Chi follow Dov, term 2.",
-      "Dov knows that a majority has stored its first, empty entry. So it is committed, and stays.",
+      "Ana, Ben and Chi follow Dov in term 2.",
+      "Dov knows that a majority has stored its empty first entry, so it is committed.",
     ]
   `)
 })
@@ -141,22 +141,22 @@ test('narrates a pre-vote, a farewell, a restart and a pause under the rules of 
   const deeds = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
   expect(await narrate({ rules: 'ours', deeds }, 850)).toMatchInlineSnapshot(`
     [
-      "Ana heard no leader before its election timer expired. It asks whether it could win term 1.",
-      "Ana hears that a majority would vote for it. It asks for votes, term 1.",
-      "Ben, Chi, Dov and Eve vote for Ana, term 1.",
+      "Ana timed out waiting for a leader. It asks whether it could win term 1.",
+      "Ana learns that a majority would vote for it. It requests votes for term 1.",
+      "Ben, Chi, Dov and Eve vote for Ana in term 1.",
       "Ana has 3 of 5 votes. It leads term 1.",
-      "Ben, Chi, Dov and Eve follow Ana, term 1.",
-      "Ana knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "Ana leaves, and says farewell.",
-      "Ben is told to lead next. It asks for votes, term 2.",
-      "Chi, Dov and Eve vote for Ben, term 2.",
-      "Ben has 3 of 5 votes. It leads term 2. Nobody had led for 44 ms.",
-      "Chi, Dov and Eve follow Ben, term 2.",
-      "Ben knows that a majority has stored its first, empty entry. So it is committed, and stays.",
-      "Ana is started again.",
+      "Ben, Chi, Dov and Eve follow Ana in term 1.",
+      "Ana knows that a majority has stored its empty first entry, so it is committed.",
+      "Ana leaves and notifies the others.",
+      "Ben is asked to take over as leader. It requests votes for term 2.",
+      "Chi, Dov and Eve vote for Ben in term 2.",
+      "Ben has 3 of 5 votes. It leads term 2. There was no leader for 44 ms.",
+      "Chi, Dov and Eve follow Ben in term 2.",
+      "Ben knows that a majority has stored its empty first entry, so it is committed.",
+      "Ana restarts.",
       "Ana is back, as a follower in term 1.",
-      "Ana follows Ben, term 2.",
-      "Dov is paused: it neither hears nor does anything.",
+      "Ana follows Ben in term 2.",
+      "Dov is paused: it sends and receives nothing.",
     ]
   `)
 })
@@ -166,7 +166,7 @@ test('a heartbeat sentence names the members that the heartbeats do not reach', 
   const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, 450)
   const beats = narrateAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
   expect([...new Set(beats)]).toEqual([
-    'Ana sends heartbeats, so that the others start their timers again.',
+    'Ana sends heartbeats, which reset the others’ timers.',
     'Ana sends heartbeats. They do not reach Chi, Dov and Eve.',
     'Ana sends heartbeats. They do not reach Ben, Chi, Dov and Eve.',
   ])
@@ -177,15 +177,15 @@ test("a stale leader's heartbeat sentence names the members that will refuse the
     at(0, { do: 'cut', some: [leader, companion!], others }),
     at(400, { do: 'mend' }),
   ])
-  const mended = sentences.findIndex(({ text }) => text === 'The network is whole again.')
+  const mended = sentences.findIndex(({ text }) => text === 'The network is repaired.')
   const [first] = sentences.slice(mended).filter(({ text }) => text.startsWith('Ana sends heartbeats'))
-  expect(first?.text).toBe('Ana sends heartbeats. Chi, Dov and Eve will refuse them, being in a later term.')
+  expect(first?.text).toBe('Ana sends heartbeats. Chi, Dov and Eve will reject them because their term is out of date.')
 })
 
 test("a node that is notified of its leader's crash gives that as its reason to campaign", async () => {
   const sentences = await narrate({ rules: 'ours', deeds: [at(400, { do: 'crash', node: 'ana' })] }, 700)
   const [asks] = sentences.filter((text) => text.includes('could win term 2'))
-  expect(asks).toMatch(/^\w+ was told that Ana is gone\. It asks whether it could win term 2\.$/)
+  expect(asks).toMatch(/^\w+ learned that Ana is gone\. It asks whether it could win term 2\.$/)
 })
 
 test('R5: an entry of an earlier term is narrated as committed through an entry of the leader’s own term, not by its majority', async () => {
@@ -195,7 +195,7 @@ test('R5: an entry of an earlier term is narrated as committed through an entry 
   ])
   const commits = withoutHeartbeats(narrateAll(recording)).filter((text) => text.includes('committed') && text.includes('“Rope”'))
   expect(commits[0]).toMatch(
-    /^\w+ knows that a majority has stored an entry of its own term\. So this one is committed, and all before it: “Rope”\.$/,
+    /^\w+ knows that a majority has stored an entry of its own term\. That entry and all earlier ones are now committed: “Rope”\.$/,
   )
   const scenario = SCENARIOS.find(({ id }) => id === 'one-edit')!
   const texts = stagesOf(scenario, recording, began).map(({ text }) => text)
@@ -224,6 +224,6 @@ test('R23: a follower that commits before its leader is said to know the majorit
     const nodes = [drawn('ana', { role: 'leader', log, commitIndex }), drawn('ben', { leader: 'ana', log, commitIndex: 0 })]
     return narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes }), events }).map(({ text }) => text)
   }
-  expect(textsAt(0).at(-1)).toBe('Ben knows that a majority has stored “Rope”. So it is committed, and stays.')
-  expect(textsAt(1).at(-1)).toBe('Ben hears that “Rope” is committed.')
+  expect(textsAt(0).at(-1)).toBe('Ben knows that a majority has stored “Rope”, so it is committed.')
+  expect(textsAt(1).at(-1)).toBe('Ben learns that “Rope” is committed.')
 })

@@ -10,15 +10,17 @@ test('M9: a leader that steps down after its removal is narrated as removed, not
   const turn = (now: Partial<NodeView>): Event => ({ is: 'turn', at: 5, node: 'ana', heard: [], said: [], now })
   const textOf = (event: Event): string =>
     narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [ana, drawn('ben')] }), events: [event] })[0]!.text
-  expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe('Ana is no voter any more, and becomes a follower.')
-  expect(textOf(turn({ role: 'follower', leader: null }))).toBe('Ana was not answered by a majority, and becomes a follower.')
+  expect(textOf(turn({ role: 'follower', leader: null, voters: ['ben', 'chi'] }))).toBe('Ana is no longer a voter and becomes a follower.')
+  expect(textOf(turn({ role: 'follower', leader: null }))).toBe('Ana got no response from a majority and becomes a follower.')
 })
 
 test('L1: the narration of a leadership transfer names the target', () => {
   const asks = { type: 'TimeoutNow', from: 'ana', to: 'ben', term: 1, key: '', entries: 0, yes: null } as const
   const from = frameOf({ nodes: [drawn('ana', { role: 'leader', deadline: null }), drawn('ben')] })
   const events = [{ is: 'turn', at: 5, node: 'ana', heard: [], said: [asks], now: {} }] as const
-  expect(narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)).toEqual(['Ana asks Ben to lead next.'])
+  expect(narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)).toEqual([
+    'Ana asks Ben to take over as leader.',
+  ])
 })
 
 test('a learner that rediscovers its leader is narrated once per term, and a voter every time', () => {
@@ -36,9 +38,9 @@ test('a learner that rediscovers its leader is narrated once per term, and a vot
   )
   const texts = narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes }), events: [...events, turn(3_000, 'chi', 'ben', 2)] })
   expect(texts.map(({ text }) => text)).toEqual([
-    'Chi follows Ana, term 1.',
-    ...Array<string>(3).fill('Ben follows Ana, term 1.'),
-    'Chi follows Ben, term 2.',
+    'Chi follows Ana in term 1.',
+    ...Array<string>(3).fill('Ben follows Ana in term 1.'),
+    'Chi follows Ben in term 2.',
   ])
 })
 
@@ -59,9 +61,9 @@ test("a former leader's silence counts from its step-down, and only its first fa
   ])
   const events = [turn(1_000, { role: 'follower', leader: null, deadline: 1_200 }), ...again]
   expect(narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)).toEqual([
-    'Ana was not answered by a majority, and becomes a follower.',
-    'Ana heard no leader for 700 ms. It asks whether it could win term 2.',
-    'A majority has not said yes to Ana. It asks again whether it could win term 2.',
+    'Ana got no response from a majority and becomes a follower.',
+    'Ana has not heard from a leader for 700 ms. It asks whether it could win term 2.',
+    'No majority has said yes to Ana. It asks again whether it could win term 2.',
   ])
 })
 
@@ -78,7 +80,7 @@ test("a restarted node's downtime is not narrated as silence from the leader", (
     { ...turn, at: 5_200, said: [asks], now: { role: 'candidate', term: 2, votedFor: 'ana' } },
   ]
   expect(narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).at(-1)?.text).toBe(
-    'Ana heard no leader before its election timer expired. It asks for votes, term 2.',
+    'Ana timed out waiting for a leader. It requests votes for term 2.',
   )
 })
 
@@ -90,7 +92,7 @@ test('the narration never reports a leader silence of 0 ms', () => {
     { ...turn, said: [asks], now: { role: 'pre-candidate', leader: null, deadline: 300 } },
   ] as const
   const [last] = narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).slice(-1)
-  expect(last?.text).toContain('Ben heard no leader before its election timer expired. It asks whether it could win term 2.')
+  expect(last?.text).toContain('Ben timed out waiting for a leader. It asks whether it could win term 2.')
 })
 
 test('a failed candidate gives its lost election as the reason for its next pre-vote', () => {
@@ -104,7 +106,7 @@ test('a failed candidate gives its lost election as the reason for its next pre-
   expect(
     narrateAll({ version: 1, crew: PARTICIPANTS, from: frameOf({ nodes: [drawn('ana'), drawn('ben')] }), events }).map(({ text }) => text),
   ).toEqual([
-    'Ana is told to lead next. It asks for votes, term 2.',
+    'Ana is asked to take over as leader. It requests votes for term 2.',
     'Ana did not win term 2 within 200 ms. It asks whether it could win term 3.',
   ])
 })
@@ -119,7 +121,7 @@ test("a node that campaigns after the leader's farewell gives the farewell as it
   ]
   const from = frameOf({ nodes: [drawn('ana', { role: 'leader' }), drawn('ben', { leader: 'ana' }), drawn('chi')] })
   expect(narrateAll({ version: 1, crew: PARTICIPANTS, from, events }).map(({ text }) => text)).toEqual([
-    'Ben was told that Ana is gone. It asks whether it could win term 2.',
+    'Ben learned that Ana is gone. It asks whether it could win term 2.',
   ])
 })
 
@@ -132,5 +134,5 @@ test('log entries in a full node view are not narrated as new events', () => {
   const textsOf = (now: Partial<NodeView>): readonly string[] =>
     narrateAll({ version: 1, crew: PARTICIPANTS, from, events: [{ ...turn, now }] }).map(({ text }) => text)
   expect(textsOf({ ...fullView, log, commitIndex: 1 })).toEqual([])
-  expect(textsOf({ log, commitIndex: 1 })[0]).toContain('Ana writes “Rope” into its log')
+  expect(textsOf({ log, commitIndex: 1 })[0]).toContain('Ana writes “Rope” to its log')
 })

@@ -82,7 +82,7 @@ test('an anonymized recording contains no item texts or names, and can still be 
   expect(text).not.toMatch(/Rope|Ana/)
   expect(readRecording(text)).toEqual({ ok: true, recording: anonymized })
   expect(narrateAll(anonymized).map((sentence) => sentence.text)).toContain(
-    'Node 2 is given an edit. Node 2 sends an edit to the leader, Node 1.',
+    'Node 2 receives an edit. Node 2 sends an edit to the leader, Node 1.',
   )
 })
 

@@ -88,13 +88,13 @@ test('the leader-gone scenario advances whether the leader is paused, leaves or 
   const begun = await begin('leader-gone')
   const [node = '', ...others] = begun.nodes
   const cutOff: UserAction = { do: 'cut', some: [node], others }
-  expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads for/)
+  expect(await textAfter(begun, [0, { do: 'crash', node: others[0]! }])).toMatch(/^1: \w+ leads as long as/)
   for (const action of [{ do: 'pause', node }, { do: 'leave', node }, cutOff] as const)
     expect(await textAfter(begun, [0, action])).toMatch(/^4: \w+ leads term \d\. Bring \w+ back\.$/)
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(
-    /^5: \w+ is a follower now, and gets what it missed\. Five nodes go on while three/,
+    /^5: \w+ is now a follower and catches up\. A cluster of five keeps working while three/,
   )
-  expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(/^5: \w+ is back before/)
+  expect(await textAfter(begun, [0, { do: 'pause', node }], [60, { do: 'resume', node }])).toMatch(/^5: \w+ returned before/)
 })
 
 test('the leader-gone scenario mentions the farewell when the leader leaves gracefully', async () => {
@@ -102,7 +102,7 @@ test('the leader-gone scenario mentions the farewell when the leader leaves grac
   const { practice, at } = beginning
   const left = await recordPractice(withActions(practice, at, [{ do: 'leave', node: nodes[0]! }]), at + 100)
   expect(stagesOf(scenario, left, at)[1]?.text).toMatch(
-    /^\w+ said farewell and named who is to lead next\. That node need not wait for its timer\.$/,
+    /^\w+ named a successor before leaving\. That node does not have to wait for its timer\.$/,
   )
 })
 
@@ -113,8 +113,8 @@ test('the split-vote and cut-in-two scenarios also end when the vote is not spli
   const [leader = '', ...others] = begun.nodes
   const cutOff: UserAction = { do: 'cut', some: [leader], others }
   expect(await textAfter(begun, [0, cutOff])).toMatch(/^3: Two leaders/)
-  expect(await textAfter(begun, [0, cutOff], [50, { do: 'mend' }])).toMatch(/^7: .*\w+ still does\.$/)
-  expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All follow one leader again/)
+  expect(await textAfter(begun, [0, cutOff], [50, { do: 'mend' }])).toMatch(/^7: .*\w+ still leads\.$/)
+  expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All nodes follow one leader again/)
 })
 
 test('the texts of the cut-in-two scenario name the nodes and edits involved', async () => {
@@ -124,13 +124,13 @@ test('the texts of the cut-in-two scenario name the nodes and edits involved', a
   expect(times).toEqual(times.toSorted((a, b) => a - b))
   expect(stages.map(({ text, offers }) => [text, ...offers.map(({ label }) => `[${label}]`)].join(' '))).toMatchInlineSnapshot(`
     [
-      "Cut the network: the leader and one follower here, three there. [Cut]",
-      "Chi, Dov and Eve hear no heartbeats from Ana. One of their timers will expire.",
+      "Split the network: the leader and one follower, and the other three. [Split]",
+      "Chi, Dov and Eve receive no heartbeats from Ana. One of their timers will expire.",
       "Two leaders, in different terms. Add an item on each side. [Add “Rope” and “Kite”]",
-      "“Rope” is committed: a majority of five has stored it. “Kite” is not: 2 of 5 are no majority. Mend the cut. [Mend]",
-      "Ana heard a later term and became a follower. Its log must match the new leader’s.",
-      "“Kite” was rolled back, as only uncommitted entries are. The tab it was typed in has sent it again.",
-      "Both are on every list, once, in one order.",
+      "“Rope” is committed: a majority of five has stored it. “Kite” is not: 2 of 5 is not a majority. Repair the network. [Repair]",
+      "Ana saw a higher term and became a follower. Its log must match the new leader’s.",
+      "“Kite” was not committed, so it was rolled back. The tab it was typed in has sent it again.",
+      "Both are on every list, once, in the same order.",
     ]
   `)
 })
