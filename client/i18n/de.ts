@@ -318,6 +318,34 @@ export const de: Texts = {
     waiting: 'Sobald jemand sie öffnet, bleibt sie dort für alle.',
   },
 
+  serverCopy: {
+    unlessKept: 'Der Server kann sie nur lesen, wenn jemand sie dort speichern lässt.',
+    wasKept: 'Sie lag schon auf einem Server. Wer ihn betreibt, kennt vielleicht den Link.',
+    isKept: 'auf dem Server gespeichert',
+    notConnected: 'Der Server ist nicht verbunden',
+    removed: 'Sie wird aus diesem Browser entfernt.',
+    stays: 'Der Server behält seine Kopie. Um sie später zu öffnen oder zu löschen, brauchst du den Link.',
+    deleteToo: 'Auch die Kopie auf dem Server löschen',
+    mayBeLast: 'Es ist kein anderes Gerät bekannt, das sie hat. Sie ist dann vielleicht endgültig weg.',
+    unseenLost: 'Änderungen, die noch kein anderes Gerät hat, gehen verloren.',
+  },
+
+  signIn: {
+    title: 'Der Server verlangt eine Anmeldung',
+    button: 'Anmelden',
+  },
+
+  moved: {
+    title: (site) => `Diese Seite ist nach ${site} umgezogen`,
+    nothingDeleted: 'Hier wird nichts gelöscht.',
+    takeAlong: 'Meine Listen mitnehmen…',
+    asCopies: 'Diese Listen lassen sich dorthin kopieren. Jede Kopie hat einen neuen Link, teile sie also erneut:',
+    copyTo: (site) => `Nach ${site} kopieren`,
+    ifNothing: 'Wenn sich dort kein Import öffnet, speichere hier eine Kopie von allem und importiere die Datei.',
+    kept: 'Diese Listen liegen auf dem Server. Öffne jede unter der neuen Adresse:',
+    go: 'Neue Adresse öffnen',
+  },
+
   goingOn: { yes: 'Weitermachen', no: 'Warten', look: 'Ansehen', useThat: 'Das nehmen', under: 'Es geht weiter' },
 
   missing: {

@@ -337,6 +337,37 @@ export const en = {
     waiting: 'Once somebody opens it, it stays there for everybody.',
   },
 
+  /** The server's copy of a list, in Share, in Forget and on the front page. */
+  serverCopy: {
+    unlessKept: 'The server cannot read it unless somebody chooses to keep it there.',
+    wasKept: 'A server has kept it before, so whoever runs that server may know the link.',
+    isKept: 'kept on the server',
+    notConnected: 'The server is not connected',
+    removed: 'It will be removed from this browser.',
+    stays: 'The server keeps its copy. You will need the link to open or delete it later.',
+    deleteToo: 'Delete the server’s copy too',
+    mayBeLast: 'No other device is known to have it, so it may be gone for good.',
+    unseenLost: 'Changes that have not reached another device will be lost.',
+  },
+
+  /** A proxy in front of the server refuses requests until the user signs in. */
+  signIn: {
+    title: 'The server asks you to sign in',
+    button: 'Sign in',
+  },
+
+  /** Shown at the old address after the site has moved. `site`: the new address. */
+  moved: {
+    title: (site: string) => `This site has moved to ${site}`,
+    nothingDeleted: 'Nothing is deleted here.',
+    takeAlong: 'Move my lists…',
+    asCopies: 'These lists can be copied there. Each copy has a new link, so share it again:',
+    copyTo: (site: string) => `Copy to ${site}`,
+    ifNothing: 'If no import opens there, use “Save a copy of everything” here and import that file.',
+    kept: 'The server keeps these lists. Open each one at the new address:',
+    go: 'Open the new address',
+  },
+
   goingOn: {
     yes: 'Go on',
     no: 'Wait',

@@ -314,6 +314,34 @@ export const es: Texts = {
     waiting: 'En cuanto alguien la abra, se quedará allí para todos.',
   },
 
+  serverCopy: {
+    unlessKept: 'El servidor no puede leerla, salvo que alguien decida guardarla allí.',
+    wasKept: 'Ya estuvo guardada en un servidor, así que quien lo administra puede conocer el enlace.',
+    isKept: 'guardada en el servidor',
+    notConnected: 'El servidor no está conectado',
+    removed: 'Se eliminará de este navegador.',
+    stays: 'El servidor conserva su copia. Necesitarás el enlace para abrirla o borrarla más adelante.',
+    deleteToo: 'Borrar también la copia del servidor',
+    mayBeLast: 'No se conoce otro dispositivo que la tenga, así que puede perderse para siempre.',
+    unseenLost: 'Los cambios que no hayan llegado a otro dispositivo se perderán.',
+  },
+
+  signIn: {
+    title: 'El servidor te pide iniciar sesión',
+    button: 'Iniciar sesión',
+  },
+
+  moved: {
+    title: (site) => `Este sitio se ha trasladado a ${site}`,
+    nothingDeleted: 'Aquí no se borra nada.',
+    takeAlong: 'Trasladar mis listas…',
+    asCopies: 'Estas listas se pueden copiar allí. Cada copia tiene un enlace nuevo, así que vuelve a compartirla:',
+    copyTo: (site) => `Copiar a ${site}`,
+    ifNothing: 'Si allí no se abre la importación, guarda aquí una copia de todo e importa ese archivo.',
+    kept: 'El servidor guarda estas listas. Abre cada una en la nueva dirección:',
+    go: 'Abrir la nueva dirección',
+  },
+
   goingOn: { yes: 'Continuar', no: 'Esperar', look: 'Ver', useThat: 'Usar eso', under: 'Continuando' },
 
   missing: {

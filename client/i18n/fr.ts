@@ -316,6 +316,34 @@ export const fr: Texts = {
     waiting: 'Dès que quelqu’un l’ouvre, elle y reste pour tout le monde.',
   },
 
+  serverCopy: {
+    unlessKept: 'Le serveur ne peut la lire que si quelqu’un choisit de l’y garder.',
+    wasKept: 'Un serveur l’a déjà gardée : qui le gère connaît peut-être le lien.',
+    isKept: 'gardée sur le serveur',
+    notConnected: 'Le serveur n’est pas connecté',
+    removed: 'Elle sera retirée de ce navigateur.',
+    stays: 'Le serveur garde sa copie. Il vous faudra le lien pour l’ouvrir ou la supprimer plus tard.',
+    deleteToo: 'Supprimer aussi la copie du serveur',
+    mayBeLast: 'Aucun autre appareil connu ne l’a : elle peut être perdue définitivement.',
+    unseenLost: 'Les modifications qu’aucun autre appareil n’a reçues seront perdues.',
+  },
+
+  signIn: {
+    title: 'Le serveur vous demande de vous connecter',
+    button: 'Se connecter',
+  },
+
+  moved: {
+    title: (site) => `Ce site a déménagé à l’adresse ${site}`,
+    nothingDeleted: 'Rien n’est supprimé ici.',
+    takeAlong: 'Transférer mes listes…',
+    asCopies: 'Ces listes peuvent y être copiées. Chaque copie a un nouveau lien, à partager de nouveau :',
+    copyTo: (site) => `Copier vers ${site}`,
+    ifNothing: 'Si l’import ne s’y ouvre pas, enregistrez ici une copie de tout et importez ce fichier.',
+    kept: 'Le serveur garde ces listes. Ouvrez chacune à la nouvelle adresse :',
+    go: 'Ouvrir la nouvelle adresse',
+  },
+
   goingOn: { yes: 'Continuer', no: 'Attendre', look: 'Voir', useThat: 'Prendre cela', under: 'On continue' },
 
   missing: {
