@@ -240,7 +240,7 @@ export type Action =
   | { readonly do: 'check'; readonly id: ItemId; readonly done: boolean }
   /** `from` is the id of the current take as the user saw it, or null if the item was free. */
   | { readonly do: 'take' | 'give-back'; readonly id: ItemId; readonly from: string | null }
-  /** "Fine": the user has seen who took the item first. */
+  /** "OK": the user has seen who took the item first. */
   | { readonly do: 'seen-first'; readonly id: ItemId }
   | { readonly do: 'move'; readonly id: ItemId; readonly after: ItemId | null }
   /** `was`: the text that the user saw, if the row was being edited. */
@@ -249,7 +249,7 @@ export type Action =
   | { readonly do: 'bring-back'; readonly id: ItemId; readonly text?: string }
   /** Submits a refused command again, as a new item if the old one is gone. */
   | { readonly do: 'again'; readonly id: ItemId }
-  /** "Fine": the user has seen the refusal. */
+  /** "OK": the user has seen the refusal. */
   | { readonly do: 'dismiss'; readonly id: ItemId }
   /** For an item's `other` text: restores it, or keeps the current one. */
   | { readonly do: 'use-other' | 'keep-this'; readonly id: ItemId }

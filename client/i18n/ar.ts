@@ -349,7 +349,15 @@ export const ar: Texts = {
     go: 'فتح العنوان الجديد',
   },
 
-  goingOn: { yes: 'متابعة', no: 'انتظار', look: 'عرض', useThat: 'استخدام ذلك', under: 'جارٍ المتابعة' },
+  goingOn: {
+    yes: 'متابعة',
+    no: 'انتظار',
+    look: 'عرض',
+    useThat: 'استخدام نسختي',
+    useOther: 'استخدام النسخة الأخرى',
+    keepThis: 'إبقاء هذه النسخة',
+    under: 'جارٍ المتابعة',
+  },
 
   missing: {
     yours: 'تبويب آخر لك',

@@ -346,7 +346,15 @@ export const de: Texts = {
     go: 'Neue Adresse öffnen',
   },
 
-  goingOn: { yes: 'Weitermachen', no: 'Warten', look: 'Ansehen', useThat: 'Das nehmen', under: 'Es geht weiter' },
+  goingOn: {
+    yes: 'Weitermachen',
+    no: 'Warten',
+    look: 'Ansehen',
+    useThat: 'Meine Version verwenden',
+    useOther: 'Andere Version verwenden',
+    keepThis: 'Diese Version behalten',
+    under: 'Es geht weiter',
+  },
 
   missing: {
     yours: YOURS,

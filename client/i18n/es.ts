@@ -342,7 +342,15 @@ export const es: Texts = {
     go: 'Abrir la nueva dirección',
   },
 
-  goingOn: { yes: 'Continuar', no: 'Esperar', look: 'Ver', useThat: 'Usar eso', under: 'Continuando' },
+  goingOn: {
+    yes: 'Continuar',
+    no: 'Esperar',
+    look: 'Ver',
+    useThat: 'Usar mi versión',
+    useOther: 'Usar la otra versión',
+    keepThis: 'Conservar esta versión',
+    under: 'Continuando',
+  },
 
   missing: {
     yours: 'otra pestaña tuya',

@@ -344,7 +344,15 @@ export const fr: Texts = {
     go: 'Ouvrir la nouvelle adresse',
   },
 
-  goingOn: { yes: 'Continuer', no: 'Attendre', look: 'Voir', useThat: 'Prendre cela', under: 'On continue' },
+  goingOn: {
+    yes: 'Continuer',
+    no: 'Attendre',
+    look: 'Voir',
+    useThat: 'Utiliser ma version',
+    useOther: 'Utiliser l’autre version',
+    keepThis: 'Garder cette version',
+    under: 'On continue',
+  },
 
   missing: {
     yours: 'un autre de vos onglets',

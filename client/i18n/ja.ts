@@ -324,7 +324,15 @@ export const ja: Texts = {
     go: '新しいアドレスを開く',
   },
 
-  goingOn: { yes: '続ける', no: '待つ', look: '見る', useThat: 'それを使う', under: '続行しています' },
+  goingOn: {
+    yes: '続ける',
+    no: '待つ',
+    look: '見る',
+    useThat: '自分の変更を使う',
+    useOther: 'もう一方を使う',
+    keepThis: 'このままにする',
+    under: '続行しています',
+  },
 
   missing: {
     yours: 'あなたの別のタブ',

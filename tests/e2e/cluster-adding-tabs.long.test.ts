@@ -87,7 +87,7 @@ test('the fourth and fifth tab join as learners and become voters, while the six
     await sixth.add('Boat of the sixth')
     expect(await scenario.agree()).toHaveLength(31)
     expect((await sixth.status())!.voters).toHaveLength(5)
-    await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all in touch' }).click()
+    await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all connected' }).click()
     const panel = sixth.page.getByRole('complementary', { name: 'Cluster' })
     await scenario.until('the panel has a header row and a row for each tab', async () => (await panel.getByRole('row').count()) === 7)
     await scenario.until('the panel shows one learner', async () => (await panel.getByRole('cell', { name: 'Learner' }).count()) === 1)

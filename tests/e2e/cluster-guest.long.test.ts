@@ -53,7 +53,7 @@ test('creating a list over plain http fails with an explanation', () =>
   environment.play(async (scenario) => {
     const guest = await scenario.open('B', 'guest', fromElsewhere(scenario.url))
     await guest.createList('Potluck')
-    await guest.page.getByRole('alert').filter({ hasText: 'A list cannot begin here: the address is not https' }).waitFor()
+    await guest.page.getByRole('alert').filter({ hasText: 'Lists cannot be created without HTTPS' }).waitFor()
     expect(await guest.status()).toBeNull()
   }))
 

@@ -153,7 +153,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
   environment.play(async (scenario) => {
     const first = await scenario.createList('A', 'A1', 'Island weekend')
     await first.cluster.click()
-    await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
+    await panelOf(first).getByRole('button', { name: 'Full window' }).click()
     expect(first.page.url()).toMatch(/\/lab$/)
     await first.page.getByText('The tools work only in practice').waitFor()
     expect(await first.page.getByRole('toolbar', { name: 'Practice tools' }).count()).toBe(0)
@@ -163,7 +163,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     await scenario.untilJoined(tabs)
 
     await first.cluster.click()
-    await panelOf(first).getByRole('button', { name: 'Whole window' }).click()
+    await panelOf(first).getByRole('button', { name: 'Full window' }).click()
     const boat = (node: string | null) => first.page.locator(`button[data-node="${node}"]`)
     // A partitioned leader is replaced, and becomes a follower once the partition heals.
     const old = (await (await scenario.leader(tabs)).status())!.id
@@ -174,7 +174,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
       return all.some(({ id, role }) => role === 'leader' && id !== old)
     })
     for (const tab of tabs) {
-      const words = (await tab.status())!.id === old ? 'Only you right now' : '2 of 3 tabs in touch'
+      const words = (await tab.status())!.id === old ? 'Only you right now' : '2 of 3 tabs connected'
       await tab.page.getByRole('button', { name: `Cluster: ${words}` }).waitFor()
     }
     await first.page.getByRole('button', { name: 'Repair all' }).click()
@@ -184,7 +184,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     const { id } = (await tabs[1]!.status())!
     await boat(id).click()
     await first.page.getByRole('button', { name: 'Pause', exact: true }).click()
-    const notice = tabs[1]!.notice(/holds this tab back for practice/)
+    const notice = tabs[1]!.notice(/is simulating a fault in this tab/)
     await notice.waitFor()
     await shoot(first, 'practice-list')
     await notice.getByRole('button', { name: 'End it' }).click()
@@ -207,7 +207,7 @@ test("a saved recording has the same sequence of states as each tab's own transi
     const tabs = await scenario.cluster(['A', 'A', 'A'], 'Island weekend')
     const [first, ...others] = tabs
     await first!.cluster.click()
-    await panelOf(first!).getByRole('button', { name: 'Whole window' }).click()
+    await panelOf(first!).getByRole('button', { name: 'Full window' }).click()
     const save = first!.page.getByRole('button', { name: 'Save recording' })
     const statesOf = async (): Promise<ReadonlyMap<string, States>> => {
       const [download] = await Promise.all([first!.page.waitForEvent('download'), save.click()])

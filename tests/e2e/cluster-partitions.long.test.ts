@@ -42,7 +42,7 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       for (const tab of few) {
         await tab.notice('Waiting for').waitFor()
         await tab.notice('kept here until the list is open there, too').waitFor()
-        await tab.page.getByRole('button', { name: 'Cluster: 2 of 5 tabs in touch' }).waitFor()
+        await tab.page.getByRole('button', { name: 'Cluster: 2 of 5 tabs connected' }).waitFor()
         await tab.page
           .getByRole('img', { name: /^Not yet agreed, stored in \d of 5 tabs$/ })
           .first()
@@ -75,7 +75,7 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       })
       expect((await reloaded.items()).map(({ text }) => text)).toEqual(['Before'])
 
-      const told = few[0]!.page.getByText('In touch again. Your edit is agreed').first().waitFor()
+      const told = few[0]!.page.getByText('Reconnected. Your edit is agreed').first().waitFor()
       signaling.isOn = true
       await few[0]!.heal()
       const read = await late

@@ -12,7 +12,7 @@ describe('one tab', () => {
       await tab.createList('Island weekend')
       await tab.page.getByRole('heading', { name: 'Island weekend' }).waitFor()
       expect(new URL(tab.link).hash).toMatch(/^#[\w-]{22}$/)
-      await tab.page.getByText('Yours alone for now.').waitFor()
+      await tab.page.getByText('Only you have this list.').waitFor()
 
       for (const text of ['Tent', 'Stove', 'Cofee', 'Sunscreen']) await tab.add(text)
       expect(await scenario.agree()).toEqual(['Tent', 'Stove', 'Cofee', 'Sunscreen'])

@@ -1,5 +1,5 @@
 /**
- * Two users edit the same item. Edits to different words merge. If both changed the same words, the loser can restore theirs with one
+ * Two users edit the same item. Edits to different words merge. If both changed the same text, the loser can restore theirs with one
  * click.
  */
 import { afterAll, expect, test } from 'vitest'
@@ -10,7 +10,7 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const texts = async (tab: Tab) => (await tab.items()).map(({ text }) => text)
-const useMine = (tab: Tab) => tab.page.getByRole('button', { name: 'Use mine' })
+const useMine = (tab: Tab) => tab.page.getByRole('button', { name: 'Use my version' })
 
 /** Ana writes `mine` instead of `was`, but finishes only after Ben's edit is agreed. */
 async function bothEdit(
@@ -40,7 +40,7 @@ test("concurrent edits to different words of an item merge, and undo removes onl
     await scenario.until('only what Ben wrote is gone', async () => (await texts(ana))[0] === 'Wine, two red')
   }))
 
-test('when two users change the same words the later edit wins, and "Use mine" restores the other after a reload without a new conflict', () =>
+test('when two users change the same words the later edit wins, and "Use my version" restores the other after a reload without a new conflict', () =>
   environment.play(async (scenario) => {
     const both = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     const [ana, ben] = both
@@ -48,7 +48,7 @@ test('when two users change the same words the later edit wins, and "Use mine" r
     await scenario.agree()
     expect(await bothEdit(scenario, both, 'Wine for four', 'Wine for six', 'Wine for two')).toEqual(['Wine for six'])
 
-    await ben.page.getByText('changed the same words. Yours: “Wine for two”').waitFor()
+    await ben.page.getByText('changed the same text. Yours: “Wine for two”').waitFor()
     await ben.reload()
     await useMine(ben).click()
     await scenario.until('both have what Ben wrote', async () => (await texts(ana))[0] === 'Wine for two')

@@ -42,6 +42,6 @@ test('G2 to G9: forcing a new cluster restores editing; when the lost browser re
     // The losing text of the conflict stays, even across a reload, until a user resolves it.
     await back.row('Small tent').getByText('“Large tent”').waitFor()
     await back.reload()
-    await back.row('Small tent').getByRole('button', { name: 'Use that' }).click()
+    await back.row('Small tent').getByRole('button', { name: 'Use my version' }).click()
     await untilAgreed(scenario, again, 'Large tent')
   }))

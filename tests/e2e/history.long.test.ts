@@ -28,10 +28,10 @@ test("C20: both users see an item's history, also after a reload, and restoring 
     await ben!.check('Big tent')
     await ana!.row('Big tent').and(ana!.page.locator('.done')).waitFor()
     await ana!.choose('Big tent', 'History…')
-    const all = [/^.+ finished this then$/, /^Big tent .+ changed this then$/, /^Tent You added this then Bring back$/]
+    const all = [/^.+ finished this then$/, /^Big tent .+ changed this then$/, /^Tent You added this then Restore$/]
     await expect.poll(() => historyEntries(ana!)).toEqual(all.map((one) => expect.stringMatching(one)))
 
-    await history(ana!).getByRole('button', { name: 'Bring back: Tent' }).click()
+    await history(ana!).getByRole('button', { name: 'Restore: Tent' }).click()
     await ben!.row('Tent').waitFor()
     await ana!.page.getByRole('button', { name: 'Undo' }).click()
     await ben!.row('Big tent').waitFor()
@@ -39,5 +39,5 @@ test("C20: both users see an item's history, also after a reload, and restoring 
     await ben!.row('Big tent').waitFor()
     await ben!.choose('Big tent', 'History…')
     await expect.poll(() => historyEntries(ben!)).toHaveLength(3)
-    expect((await historyEntries(ben!)).at(-1)).toMatch(/^Tent .+ added this then Bring back$/)
+    expect((await historyEntries(ben!)).at(-1)).toMatch(/^Tent .+ added this then Restore$/)
   }))

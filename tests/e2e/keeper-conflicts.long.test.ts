@@ -41,6 +41,6 @@ test('G13: a conflict that the keeper found is shown to other users until its au
     const benAgain = await scenario.open('B', 'B3', link)
     await ofOthers.waitFor({ state: 'detached' })
     await benAgain.row('Meet at 9').getByText('“Meet at 7”').waitFor()
-    await benAgain.row('Meet at 9').getByRole('button', { name: 'Use that' }).click()
+    await benAgain.row('Meet at 9').getByRole('button', { name: 'Use my version' }).click()
     await untilAgreed(scenario, annAgain, 'Meet at 7')
   }))

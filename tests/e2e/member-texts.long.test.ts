@@ -8,9 +8,9 @@ afterAll(() => environment.close())
 
 /** Answers the name prompt that appears after opening a share link. */
 async function setName({ page }: Tab, name: string): Promise<void> {
-  await page.getByRole('button', { name: 'Use my name…' }).click()
+  await page.getByRole('button', { name: 'Set my name…' }).click()
   await page.getByRole('textbox', { name: 'Your name' }).fill(name)
-  await page.getByRole('button', { name: 'Call me this' }).click()
+  await page.getByRole('button', { name: 'Save name' }).click()
 }
 
 const codesOf = ({ page }: Tab) => page.getByRole('complementary', { name: 'Cluster' }).locator('code').allInnerTexts()
@@ -26,7 +26,7 @@ describe('texts about other members', () => {
   test('activity messages, the cluster panel and the front page name the other member, also after that member crashes', () =>
     environment.play(async (scenario) => {
       const [ana, ben] = await scenario.cluster(['A', 'B'], 'Garden work')
-      const notice = ben!.notice(/You are on the list.*To the others you are \w+\./s)
+      const notice = ben!.notice(/You have joined the list.*Others see you as \w+\./s)
       await notice.waitFor()
       await setName(ben!, 'Ben')
       await notice.waitFor({ state: 'detached' })
@@ -47,7 +47,7 @@ describe('texts about other members', () => {
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
       await ana!.reload()
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
-      await ana!.page.getByRole('row', { name: /Ben’s computer Last here today/ }).waitFor()
+      await ana!.page.getByRole('row', { name: /Ben’s computer Last seen today/ }).waitFor()
       expect((await codesOf(ana!)).toSorted()).toEqual(codes)
 
       // The front page must count the last edit even though the tab closes right after it.
@@ -57,7 +57,7 @@ describe('texts about other members', () => {
       await ana!.close()
       const front = await scenario.open('A', 'A3')
       await front.page.getByRole('link', { name: /Garden work 2 items, 1 not yet agreed with Ben/ }).waitFor()
-      expect(await forgetDialogText(front, 'Garden work')).toContain('It goes from this browser. Ben keeps theirs.')
+      expect(await forgetDialogText(front, 'Garden work')).toContain('It will be removed from this browser. Ben keeps their copy.')
     }))
 
   test('the front page and the Forget dialog say when only this browser has a list', () =>
@@ -66,7 +66,7 @@ describe('texts about other members', () => {
       await tab.add('Socks')
       await tab.page.getByRole('link', { name: 'All lists' }).click()
       await tab.page.getByRole('link', { name: /Own things 1 item, .*only this browser/ }).waitFor()
-      expect(await forgetDialogText(tab, 'Own things')).toContain('Nobody else has it: it will be gone.')
+      expect(await forgetDialogText(tab, 'Own things')).toContain('Nobody else has it: it will be deleted for good.')
     }))
 
   test('a user who was away for an hour sees a summary of the changes since then', () =>

@@ -19,7 +19,7 @@ test('N12: an older page that a newcomer cannot authenticate asks for a reload, 
     const older = await scenario.createList('older', 'Older', 'From before')
     await older.add('Tent')
     const newcomer = await scenario.open('A', 'Newcomer', older.link)
-    await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older page' }).waitFor()
+    await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older version' }).waitFor()
     await older.notice('This tab is too old for the others').waitFor()
     await context.unrouteAll()
     await older.notice('Reload to join them').getByRole('button', { name: 'Reload' }).click()

@@ -40,7 +40,7 @@ describe('screenshots', () => {
       await tab.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
       await shootAll(tab, 'front-empty')
       await tab.createList('Island weekend')
-      await tab.page.getByText('Yours alone for now.').waitFor()
+      await tab.page.getByText('Only you have this list.').waitFor()
       await scenario.until('the tab is leader', async () => (await tab.status())?.role === 'leader')
       await shootAll(tab, 'empty')
 

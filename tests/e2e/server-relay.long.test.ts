@@ -8,8 +8,8 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 test.each([
-  ['has no ICE candidates', 'relays', relaysOnly, /no address of its own/],
-  ['has no WebRTC', 'none', withoutWebRtc, /no WebRTC/],
+  ['has no ICE candidates', 'relays', relaysOnly, /hides its network address/],
+  ['has no WebRTC', 'none', withoutWebRtc, /WebRTC is unavailable/],
 ] as const)(
   'N10: when one of two browsers %s, they agree edits over the server relay and the cluster panel says why',
   (_, name, breakWebRtc, why) =>
@@ -25,7 +25,7 @@ test.each([
       expect(await scenario.agree([a, b])).toEqual(['Tent', 'Stove'])
       expect(await recordedNotices(b.page)).not.toContain('Nobody')
       await a.cluster.click()
-      await a.page.getByRole('row').filter({ hasText: ', over the server, slower' }).waitFor()
+      await a.page.getByRole('row').filter({ hasText: ', via the server, slower' }).waitFor()
       await b.cluster.click()
       await b.page.getByRole('complementary', { name: 'Cluster' }).getByText(why).waitFor()
     }),

@@ -33,7 +33,7 @@ test('with a full quota the page shows a warning, edits still reach the other br
     let count = 1
     // Chromium keeps using its cached quota for up to half a minute.
     const addUntilWarned = async (): Promise<boolean> => {
-      if (await isAlertVisible(ana, 'This browser has no room left')) return true
+      if (await isAlertVisible(ana, 'This browser is out of storage space')) return true
       await ana.add(`${LONG}${count++}`)
       return false
     }
@@ -53,7 +53,7 @@ test('with a full quota the page shows a warning, edits still reach the other br
       'all of it is stored here',
       async () => (await ana.items()).length === count + 2 && (await ana.pendingCount()) === 0,
     )
-    expect(await ana.page.getByRole('alert').filter({ hasText: 'no room' }).count()).toBe(0)
+    expect(await ana.page.getByRole('alert').filter({ hasText: 'storage space' }).count()).toBe(0)
   }))
 
 test('while IndexedDB is unreachable the page shows a warning, and pending edits are stored when it returns', () =>
@@ -73,11 +73,11 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
       addEventListener('back', () => back.forEach((restore) => restore()))
     })
     await tab.add('Tent')
-    await scenario.until('the storage warning is shown', () => isAlertVisible(tab, 'This browser stores nothing right now'))
+    await scenario.until('the storage warning is shown', () => isAlertVisible(tab, 'This browser cannot save right now'))
     expect((await tab.shown()).map(({ standing }) => standing)).toEqual(['pending'])
     await tab.page.evaluate(() => dispatchEvent(new Event('back')))
     await scenario.agree()
-    await scenario.until('the storage warning is gone', async () => !(await isAlertVisible(tab, 'This browser stores nothing right now')))
+    await scenario.until('the storage warning is gone', async () => !(await isAlertVisible(tab, 'This browser cannot save right now')))
     await tab.reload()
     await scenario.until('the item was stored', async () => (await tab.items())[0]?.text === 'Tent')
   }))

@@ -43,7 +43,7 @@ test('when three users take an item at once, one gets it and the others see who 
     await scenario.agree()
     let holders: readonly Tab[] = []
     await scenario.until('each page says who has it', async () => {
-      const isMine = await Promise.all(tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Not me: Tent' }).count()))
+      const isMine = await Promise.all(tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Unassign: Tent' }).count()))
       const isTold = await Promise.all(
         tabs.map((tab) =>
           tab
@@ -61,7 +61,7 @@ test('when three users take an item at once, one gets it and the others see who 
     await holder.press('Tent', 't')
     for (const other of others)
       await other.page
-        .getByText(/ let go of “Tent”$/)
+        .getByText(/ is no longer on “Tent”$/)
         .first()
         .waitFor()
     await others[0]!.press('Tent', 't')

@@ -75,7 +75,7 @@ async function expectRelayDuring(
 }
 
 /** Messages that would be false for tabs that can reach each other, however slowly. */
-const FALSE_ALARMS = /Nobody with this list|your networks keep you apart|cannot reach others|No way to the others/
+const FALSE_ALARMS = /Nobody with this list|you cannot connect to them|cannot reach others|Cannot reach the others/
 
 const slow = (title: string, degrade: (network: VirtualNetwork) => Promise<void> | void): MachineScenario => ({
   title,
@@ -206,9 +206,9 @@ export const machineScenarios: readonly MachineScenario[] = [
         await cluster.click()
         await page
           .getByRole('complementary', { name: 'Cluster' })
-          .getByText(/TURN server .+ refuses its user name or password/)
+          .getByText(/TURN server .+ rejected the user name or password/)
           .waitFor()
-        await page.getByRole('row').filter({ hasText: ', over the server, slower' }).waitFor()
+        await page.getByRole('row').filter({ hasText: ', via the server, slower' }).waitFor()
       }
     },
   },
@@ -241,7 +241,7 @@ export const machineScenarios: readonly MachineScenario[] = [
         await tab.close()
       }
       for (let k = 0; k < KEEPER_LIMITS.newAnHour; k += 1) await ask('a')
-      await ask('a', 'This server takes no more lists now')
+      await ask('a', 'This server is not accepting more lists')
       await ask('b')
     },
   },

@@ -71,12 +71,12 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
     await scenario.agree()
     for (const name of ['b lost', 'c lost']) await killMachine(await environment.machine(name))
 
-    const expectReadOnly = async (tab: Tab): Promise<void> => {
-      await tab.notice('You can read along').waitFor()
+    const expectReadOnly = async (tab: Tab, notice: string): Promise<void> => {
+      await tab.notice(notice).waitFor()
       expect([await tab.row('Tent').count(), await tab.page.getByRole('textbox', { name: 'Add an item' }).count()]).toEqual([1, 0])
     }
     const newcomer = await scenario.open('d', 'Today', left.link)
-    await expectReadOnly(newcomer)
+    await expectReadOnly(newcomer, 'Read-only for now')
     await context.unrouteAll()
     await left.reload()
     await newcomer.add('Rope')
@@ -84,7 +84,7 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
     const other = await environment.machine('b older')
     await releasedPage(other.context, 'c2ae9ae')
     const older = await scenario.open('b older', 'Older', left.link)
-    await expectReadOnly(older)
+    await expectReadOnly(older, 'You can read along')
     await other.context.unrouteAll()
     await older.reload()
     await older.add('Lamp')

@@ -170,7 +170,7 @@ test('a list name is truncated between grapheme clusters at its length limit, wi
   await field.fill('a')
   await page.keyboard.insertText('👨‍👩‍👧'.repeat(30))
   expect(await field.inputValue()).toBe(`a${'👨‍👩‍👧'.repeat(24)}`)
-  expect(await field.evaluate((input) => (input as HTMLInputElement).validationMessage)).toContain('room for 200 letters')
+  expect(await field.evaluate((input) => (input as HTMLInputElement).validationMessage)).toContain('Up to 200 characters')
   await field.press('Enter')
   await page.getByRole('heading', { name: '👨‍👩‍👧' }).waitFor()
 })
@@ -182,7 +182,7 @@ test('a deleted item can be restored from the Deleted items sheet', { timeout: 6
   await page.getByRole('menuitem', { name: 'Deleted items…' }).click()
   const sheet = page.getByRole('dialog', { name: 'Deleted items' })
   await sheet.getByText('Ben deleted this, yesterday').waitFor()
-  await sheet.getByRole('button', { name: 'Bring back: Hammock' }).click()
+  await sheet.getByRole('button', { name: 'Restore: Hammock' }).click()
   await expect.poll(items).toContain('Hammock')
 })
 
@@ -203,17 +203,17 @@ describe('importing items', { timeout: 60_000 }, () => {
     await (await chooser).setFiles({ name: 'market.csv', mimeType: 'text/csv', buffer })
     await sheet().getByText('market.csv, 5 lines').waitFor()
     expect((await shown()).map((line) => line.replaceAll('\n', ' '))).toEqual([
-      'Name looks like a heading Take it too',
+      'Name looks like a heading Include',
       'Tomatoes',
       'Sourdough',
-      'Playing cards on the list already Take it too',
+      'Playing cards already on the list Include',
       'Käse, "mild"',
     ])
     await sheet().getByRole('radio', { name: 'Shop' }).check({ force: true })
     expect((await shown())[1]).toBe('Market')
     await sheet().getByRole('radio', { name: 'Name' }).check({ force: true })
     await sheet().getByRole('button', { name: 'Leave out Tomatoes' }).click()
-    await sheet().getByRole('button', { name: 'Take Playing cards too' }).click()
+    await sheet().getByRole('button', { name: 'Include Playing cards' }).click()
     await sheet().getByRole('button', { name: 'Add 3 items' }).click()
     await expect.poll(items).toEqual([...before, '✓Sourdough', 'Playing cards', 'Käse, "mild"'])
     await page.keyboard.press('Control+z')

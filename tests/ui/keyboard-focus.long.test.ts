@@ -21,7 +21,7 @@ describe('buttons that disappear when pressed', { timeout: 60_000 }, () => {
     ['taken-now', 'Dismiss', 'Add an item'],
     ['own-tabs', 'Later', 'Island weekend'],
     ['conflicts', 'Delete it', 'Tomatoes, the small ones'],
-    ['replaced', 'Use mine', 'Tent for six'],
+    ['replaced', 'Use my version', 'Tent for six'],
   ])('in state %s, pressing “%s” by keyboard moves the focus to “%s”', async (state, pressed, next) => {
     const page = await openPage(`state=${state}`)
     await page.keyboard.press('Tab')

@@ -42,7 +42,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
       window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, mood: 'choosing' } } })
       return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
     })
-    expect(settled).toContain('Yours alone for now.')
+    expect(settled).toContain('Only you have this list.')
     expect(await words()).toBe(settled)
   })
 
@@ -67,7 +67,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
   test('the add field warns about a duplicate item, but still adds it', async () => {
     const page = await openPage('state=list')
     const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
-    const warning = page.getByText('on the list already', { exact: true })
+    const warning = page.getByText('already on the list', { exact: true })
     await box.fill('playing')
     expect(await warning.count()).toBe(0)
     await box.fill(' playing  cards ')
@@ -83,7 +83,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: 'Hide 4 done' }).click()
     const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
     await box.fill('sunscreen')
-    await page.getByText('done already', { exact: true }).waitFor()
+    await page.getByText('already done', { exact: true }).waitFor()
     await page.getByRole('button', { name: 'Untick: Sunscreen' }).click()
     await expect.poll(() => texts(page)).toContain('Sunscreen')
     expect(await texts(page)).toHaveLength(9)

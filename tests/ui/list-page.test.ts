@@ -241,7 +241,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
     expect(await page.evaluate(() => (window as unknown as { seen: { shift: number } }).seen.shift)).toBe(0)
     // A status that needs the user's decision gets a line of its own.
     await setItemStatus({ is: 'refused', why: 'too-long', by: null })
-    await rain.getByText('Too long: 2,000 letters at most').waitFor()
+    await rain.getByText('Too long: 2,000 characters at most').waitFor()
   })
 })
 
@@ -253,7 +253,7 @@ describe('UI 6 edits with an unknown outcome', { timeout: TEST_MS }, () => {
     await page.getByText('2 changes of yours may not be agreed').first().waitFor()
     await page.locator('.toast').getByRole('button', { name: 'Send again' }).click()
     await row.getByRole('button', { name: 'Send again' }).waitFor()
-    await row.getByRole('button', { name: 'Fine' }).click()
+    await row.getByRole('button', { name: 'OK', exact: true }).click()
     await row.waitFor({ state: 'detached' })
     expect(await actions()).toEqual(['send-again', 'dismiss-toast', 'dismiss'])
   })
@@ -262,7 +262,7 @@ describe('UI 6 edits with an unknown outcome', { timeout: TEST_MS }, () => {
 describe('UI 12 accessible names', { timeout: TEST_MS }, () => {
   test("the cluster button's name gives the tab count, and its description the role, term and leader", async () => {
     await open('state=list')
-    const cluster = page.getByRole('button', { name: 'Cluster: 5 tabs, all in touch' })
+    const cluster = page.getByRole('button', { name: 'Cluster: 5 tabs, all connected' })
     expect(await cluster.getAttribute('aria-describedby')).toBe('helm')
     expect(await page.locator('#helm').textContent()).toBe('This tab is a follower in term 7. Ben leads.')
   })

@@ -62,36 +62,36 @@ test.each([
 
 describe('UI 6 cluster status texts', () => {
   test('the cluster status says how many tabs are connected', () => {
-    expect(statusText(viewOf(5, 5))).toBe('5 tabs, all in touch')
+    expect(statusText(viewOf(5, 5))).toBe('5 tabs, all connected')
     expect(statusText(viewOf(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
-    expect(statusText(viewOf(4, 5))).toBe('4 of 5 tabs in touch')
-    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs in touch')
+    expect(statusText(viewOf(4, 5))).toBe('4 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster status reports sending or an election once that has lasted long enough', () => {
     expect(statusText(viewOf(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
     expect(statusText(viewOf(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
-    expect(statusText(viewOf(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Choosing a leader')
+    expect(statusText(viewOf(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Electing a leader')
   })
 
   test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
-    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs in touch')
+    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
     expect(leadershipText(viewOf(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
     expect(leadershipText(viewOf(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
     const few = viewOf(2, 5, { mood: 'too-few', leader: null })
-    expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are in touch to agree on anything.')
+    expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are connected to agree on anything.')
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
-    expect(leadershipText(old)).toBe('This tab is the leader in term 7, but too few tabs are in touch to agree on anything.')
+    expect(leadershipText(old)).toBe('This tab is the leader in term 7, but too few tabs are connected to agree on anything.')
     expect(standingOf(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
   })
 
   test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
     const { tabs, ...few } = viewOf(2, 3, { mood: 'too-few', leader: null })
-    expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs in touch')
+    expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs connected')
   })
 
   test("tab names distinguish this tab, the user's other tabs, and other users' devices", () => {
@@ -111,7 +111,7 @@ describe('UI 6 notice and toast texts', () => {
   test('when the missing tabs are unknown, the no-majority notice gives their number and says whether edits are stored', () => {
     expect(noticeWords(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
     expect(noticeWords({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
-    expect(noticeWords({ ...tooFew, kept: null }, 0)[1]).toContain('wait here as long as this tab is open')
+    expect(noticeWords({ ...tooFew, kept: null }, 0)[1]).toContain('lost if you close this tab')
     for (const is of ['apart', 'no-links'] as const) {
       expect(noticeWords({ is }, 0)[1]).toContain('Your edits are kept here.')
       expect(noticeWords({ is, unstored: true }, 0)[1]).not.toContain('kept')
@@ -120,11 +120,11 @@ describe('UI 6 notice and toast texts', () => {
 
   test('the read-only notice names the users who must open the list', () => {
     const whom = (missing: readonly Person[], needed: number) => noticeWords({ is: 'read-along', missing, needed }, 0)
-    expect(whom([BEN], 1)).toEqual(['You can read along', 'To write, wait for Ben to open the list.'])
-    expect(whom([BEN, BEN], 1)[1]).toBe('To write, wait for Ben to open the list.')
-    expect(whom([BEN, CHI], 2)[1]).toBe('To write, wait for Ben and Chi to open the list.')
-    expect(whom([BEN, CHI], 1)[1]).toBe('To write, wait for Ben or Chi to open the list.')
-    expect(whom([BEN, BEN, CHI], 2)[1]).toBe('To write, wait for two tabs of Ben and Chi to open the list.')
+    expect(whom([BEN], 1)).toEqual(['Read-only for now', 'To edit, wait for Ben to open the list.'])
+    expect(whom([BEN, BEN], 1)[1]).toBe('To edit, wait for Ben to open the list.')
+    expect(whom([BEN, CHI], 2)[1]).toBe('To edit, wait for Ben and Chi to open the list.')
+    expect(whom([BEN, CHI], 1)[1]).toBe('To edit, wait for Ben or Chi to open the list.')
+    expect(whom([BEN, BEN, CHI], 2)[1]).toBe('To edit, wait for two tabs of Ben and Chi to open the list.')
   })
 
   test('the no-majority notice names the missing users and devices when they are known', () => {
@@ -146,11 +146,11 @@ describe('UI 6 notice and toast texts', () => {
     const copy = { asOf: new Date(2026, 10, 2).getTime(), waitsFor: [] }
     const now = new Date(2026, 10, 24).getTime()
     const line = (away: readonly Person[] | null) => withoutIsolates(goingOn.ownCopyText(copy, away, now) ?? '')
-    expect(line([BEN])).toBe('Your copy of 2 November. Ben may have newer changes; open the list at the same time')
+    expect(line([BEN])).toBe('Your copy from 2 November. Ben may have newer changes; open the list at the same time')
     expect(line([BEN, CHI])).toContain('Ben and Chi may have newer changes; open the list at the same time')
     expect(line([])).toContain('The others may have newer changes')
     // With other tabs present, a notice already says who is missing.
-    expect(line(null)).toBe('Your copy of 2 November')
+    expect(line(null)).toBe('Your copy from 2 November')
   })
 
   test('only the highest-ranking notice is shown', () => {
@@ -162,7 +162,7 @@ describe('UI 6 notice and toast texts', () => {
   test('toasts and refused edits have the expected texts', () => {
     expect(toastWords({ id: 1, is: 'deleted', text: 'Sunscreen' })).toBe('Deleted “Sunscreen”')
     const again = { id: 1, is: 'in-touch-again', agreed: 3 } as const
-    expect(toastWords({ ...again, withOthers: true })).toBe('In touch again. Your 3 edits are agreed')
+    expect(toastWords({ ...again, withOthers: true })).toBe('Reconnected. Your 3 edits are agreed')
     expect(toastWords({ ...again, withOthers: false })).toBe('Your 3 edits are agreed')
     expect(refusalWords('unknown', null)).toBe('May not be agreed')
     expect(toastWords({ id: 1, is: 'unsure', count: 1 })).toBe('1 change of yours may not be agreed')
@@ -177,22 +177,22 @@ describe('UI 6 notice and toast texts', () => {
   })
 
   test('the error for an overlong text counts characters as users see them', () => {
-    expect(refusalWords('too-long', null, 'a'.repeat(2_001))).toBe('Too long: 2,000 letters at most')
+    expect(refusalWords('too-long', null, 'a'.repeat(2_001))).toBe('Too long: 2,000 characters at most')
     expect(refusalWords('too-long', null, '🍎'.repeat(1_001))).toBe('Too long by 1 character')
   })
 
   test('the Forget dialog says who else has the list and which edits would be lost', () => {
     expect(forgetWords({ others: [BEN, CHI, BEN], onlyHere: false }, 0)).toBe(
-      'It goes from this browser. Ben and Chi keep theirs. Have them open the list first, so that they can go on without this browser.',
+      'It will be removed from this browser. Ben and Chi keep their copy. Have them open the list first, so that they can go on without this browser.',
     )
     expect(forgetWords({ others: [BEN], onlyHere: false }, 2)).toBe(
-      'It goes from this browser. Ben keeps theirs. 2 edits are not agreed yet, and lost unless somebody else has it open.',
+      'It will be removed from this browser. Ben keeps their copy. 2 edits are not agreed yet and will be lost unless somebody else has it open.',
     )
-    expect(forgetWords({ others: [], onlyHere: true }, 1)).toBe('Nobody else has it: it will be gone.')
-    const kept = 'It goes from this browser. Whoever else has it keeps theirs.'
+    expect(forgetWords({ others: [], onlyHere: true }, 1)).toBe('Nobody else has it: it will be deleted for good.')
+    const kept = 'It will be removed from this browser. Anyone else who has it keeps their copy.'
     expect(forgetWords({ others: [], onlyHere: false }, 0)).toBe(kept)
     expect(forgetWords({ others: [], onlyHere: false }, 1)).toBe(
-      `${kept} 1 edit is not agreed yet, and lost unless somebody else has it open.`,
+      `${kept} 1 edit is not agreed yet and will be lost unless somebody else has it open.`,
     )
   })
 })
@@ -240,7 +240,7 @@ describe("UI 5 the summary of others' changes", () => {
       historyText(CHI, 'returned', null),
       historyText(null, 'deleted', at),
       historyText(null, 'earlier', null),
-    ]).toEqual(['You changed this, yesterday', 'Chi let go of this', 'Somebody deleted this, yesterday', 'Earlier'])
+    ]).toEqual(['You changed this, yesterday', 'Chi unassigned this', 'Somebody deleted this, yesterday', 'Earlier'])
   })
 
   test('a summary that is too long for one line gives only the number of changes', () => {

@@ -68,7 +68,7 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Settings' }).click()
     await page.getByRole('menuitem', { name: 'Language' }).click()
-    expect(await page.getByRole('radio', { name: 'As the browser' }).isChecked()).toBe(true)
+    expect(await page.getByRole('radio', { name: 'Browser default' }).isChecked()).toBe(true)
     await page.getByRole('radio', { name: 'Français' }).check()
     await page.getByRole('heading', { name: 'Langue' }).waitFor()
     await page.keyboard.press('Escape')

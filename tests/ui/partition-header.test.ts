@@ -38,9 +38,9 @@ function header(cut: readonly string[], voters = NODES): string {
 }
 
 test('during a simulated partition, the header counts only the tabs on its own side as in touch', () => {
-  expect(header([])).toBe('5 tabs, all in touch')
-  expect(header(['d', 'e'])).toBe('3 of 5 tabs in touch')
+  expect(header([])).toBe('5 tabs, all connected')
+  expect(header(['d', 'e'])).toBe('3 of 5 tabs connected')
   // The majority continues, and soon removes the other tabs from the voters.
-  expect(header(['d', 'e'], ['a', 'b', 'c'])).toBe('3 of 5 tabs in touch')
-  expect(header(['c', 'd', 'e'])).toBe('2 of 5 tabs in touch')
+  expect(header(['d', 'e'], ['a', 'b', 'c'])).toBe('3 of 5 tabs connected')
+  expect(header(['c', 'd', 'e'])).toBe('2 of 5 tabs connected')
 })

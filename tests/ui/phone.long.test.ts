@@ -51,8 +51,8 @@ test('a long press lifts a row without moving anything else, and opens its menu 
 
 test('a user who opens a share link sees their default name, and can set their own', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=opened', true)
-  const notice = page.getByRole('status').filter({ hasText: 'To the others you are Rose.' })
-  await notice.getByRole('button', { name: 'Use my name…' }).tap()
+  const notice = page.getByRole('status').filter({ hasText: 'Others see you as Rose.' })
+  await notice.getByRole('button', { name: 'Set my name…' }).tap()
   await page.getByRole('dialog', { name: 'What should the others call you?' }).waitFor()
   await notice.waitFor({ state: 'detached' })
 })
@@ -67,7 +67,7 @@ test('the name prompt is hidden while the user types, and dismissed when they ti
   expect(await question.count()).toBe(0)
   await box.press('Enter')
   expect(await answered()).toBe(false)
-  await question.getByText('To the others you are Rose.').waitFor()
+  await question.getByText('Others see you as Rose.').waitFor()
   await box.fill('Candles')
   await question.waitFor({ state: 'detached' })
   await box.fill('')

@@ -15,7 +15,7 @@ const ask = (page: Page) => page.getByRole('button', { name: 'Go on without it�
 describe('UI 5 a tab without a majority', { timeout: 60_000 }, () => {
   test('a lone tab shows the age of its copy and whom its edits wait for, without a notice or alert', async () => {
     const page = await openPage('state=alone')
-    const copy = page.getByRole('main').getByText(/^Your copy of yesterday\. Ben may have newer changes; open the list at/)
+    const copy = page.getByRole('main').getByText(/^Your copy from yesterday\. Ben may have newer changes; open the list at/)
     await copy.waitFor()
     expect(await copy.locator('bdi[translate=no]').textContent()).toBe('Ben')
     await page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
@@ -36,9 +36,9 @@ describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
   test('the cluster panel offers to force a new cluster by keyboard, and the confirmation defaults to Wait', async () => {
     const page = await openPage('state=alone')
     await page.keyboard.press('c')
-    await page.getByText('Ben’s phone was last here yesterday').waitFor()
+    await page.getByText('Ben’s phone was last seen yesterday').waitFor()
     await ask(page).press('Enter')
-    await question(page).getByText('What only that phone has comes in once it is back').waitFor()
+    await question(page).getByText('Changes that only that phone has are merged when it is back').waitFor()
     const wait = question(page).getByRole('button', { name: 'Wait', exact: true }).and(page.locator(':focus'))
     await wait.waitFor()
     await page.keyboard.press('Enter')
@@ -75,29 +75,32 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
   test('a notice says that the lost device is back and how many changes were merged', async () => {
     const page = await openPage('state=device-back')
     const notice = page.getByRole('status').filter({ hasText: 'Ben’s phone is back' })
-    await notice.getByText('3 changes came in.').waitFor()
+    await notice.getByText('3 changes merged.').waitFor()
     await notice.getByRole('button', { name: 'Got it' }).click()
     await notice.waitFor({ state: 'detached' })
   })
 
-  test('Look focuses the conflicting item, and "Use that" applies the other text', async () => {
+  test('Review focuses the conflicting item, and "Use my version" applies the other text', async () => {
     const page = await openPage('state=met', true)
-    await page.getByRole('button', { name: 'Look' }).tap()
+    await page.getByRole('button', { name: 'Review' }).tap()
     const row = page.locator('[data-item]', { hasText: 'This phone had “Oat milk, barista”' })
     await expect.poll(() => row.getByRole('checkbox').evaluate((box) => box === document.activeElement)).toBe(true)
-    await row.getByRole('button', { name: 'Use that' }).tap()
+    await row.getByRole('button', { name: 'Use my version' }).tap()
     await page.getByRole('checkbox', { name: 'Oat milk, barista', exact: true }).waitFor()
     expect(await actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
   })
 
-  test('every kind of conflict has its own text, and Fine dismisses it without changing the list', async () => {
+  test('every kind of conflict has its own text, and dismissing it leaves the list unchanged', async () => {
     const page = await openPage('state=conflicts')
-    const words = ['had “Market”', 'had it done', 'had it elsewhere', 'You had deleted it', 'Somebody deleted “Lemons, two”']
+    const words = ['had “Market”', 'had it done', 'had it in another position', 'You had deleted it', 'Somebody deleted “Lemons, two”']
     for (const text of words) await page.getByText(text).waitFor()
     const before = await page.locator('[data-item] .text').allInnerTexts()
     for (let left = 6; left > 0; left--) {
-      await expect.poll(() => page.getByRole('button', { name: 'Fine' }).count()).toBe(left)
-      await page.getByRole('button', { name: 'Fine' }).first().click()
+      await expect.poll(() => page.getByRole('button', { name: /^(Keep this version|OK)$/ }).count()).toBe(left)
+      await page
+        .getByRole('button', { name: /^(Keep this version|OK)$/ })
+        .first()
+        .click()
     }
     await page.getByText('This phone had').waitFor({ state: 'detached' })
     expect(await page.locator('[data-item] .text').allInnerTexts()).toEqual(before)

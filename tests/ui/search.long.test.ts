@@ -105,7 +105,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     const page = await openPage('state=list')
     await page.keyboard.press('/')
     await page.keyboard.type('Rope')
-    await page.getByText('Nothing with “Rope”').waitFor()
+    await page.getByText('No results for “Rope”').waitFor()
     await page.getByRole('button', { name: 'Add “Rope”' }).click()
     await expect.poll(async () => (await shown(page)).at(-1)).toBe('Rope')
   })

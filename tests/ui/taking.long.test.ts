@@ -24,10 +24,10 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     const before = await places()
     await page.getByRole('checkbox', { name: 'Water filter' }).hover()
     await button(page, 'I’m on it: Water filter').click()
-    await button(page, 'Not me: Water filter').waitFor()
+    await button(page, 'Unassign: Water filter').waitFor()
     expect(await described(page, 'Water filter')).toContain('You’re on it')
     expect(await places()).toEqual(before)
-    await button(page, 'Not me: Water filter').click()
+    await button(page, 'Unassign: Water filter').click()
     await expect.poll(() => described(page, 'Water filter')).not.toContain('You’re on it')
     expect(await actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
   })
@@ -41,17 +41,17 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     const asked = [take('s1.10'), { do: 'give-back', id: 's1.2', from: 'Ana.1' }]
     await page.getByText('Ben is on “Tent, the big one”').first().waitFor()
     expect(await actions(page)).toEqual(asked)
-    await button(page, 'Take it over').click()
+    await button(page, 'Take over').click()
     expect(await actions(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
   })
 
-  test('a user who loses a race for an item sees and hears who was first, until pressing Fine', async () => {
+  test('a user who loses a race for an item sees and hears who was first, until pressing OK', async () => {
     const page = await openPage('state=list')
     await page.evaluate(() => window.fake.show(window.screens['was-first']!()))
     const line = page.locator('[data-item="s1.6"]').getByText('Dov was first and is on “Water filter”')
     await line.waitFor()
     await page.getByRole('status').getByText('Dov was first and is on “Water filter”').waitFor({ state: 'attached' })
-    await page.locator('[data-item="s1.6"]').getByRole('button', { name: 'Fine' }).click()
+    await page.locator('[data-item="s1.6"]').getByRole('button', { name: 'OK', exact: true }).click()
     await line.waitFor({ state: 'detached' })
   })
 
@@ -62,7 +62,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
       .getByRole('menu')
       .getByText(/Ben. is on it$/)
       .waitFor()
-    await page.getByRole('menuitem', { name: 'Take it over' }).click()
+    await page.getByRole('menuitem', { name: 'Take over' }).click()
     expect(await actions(page)).toEqual([take('s1.1', 'Ben.1')])
   })
 
@@ -70,7 +70,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     const page = await openPage('state=list', true)
     await page.locator('[data-item="s1.8"] .text').click()
     await page.getByRole('toolbar').getByRole('button', { name: 'I’m on it: Coffee, the good one' }).click()
-    await page.getByRole('toolbar').getByRole('button', { name: 'Not me: Coffee, the good one' }).waitFor()
+    await page.getByRole('toolbar').getByRole('button', { name: 'Unassign: Coffee, the good one' }).waitFor()
     expect(await actions(page)).toEqual([take('s1.8')])
   })
 

@@ -53,7 +53,7 @@ test('the status text of a stale leader says that its term is over and names the
   const roles: Readonly<Record<string, Partial<DrawnNode>>> = { ana: { role: 'leader', term: 3 }, chi: { role: 'leader', term: 4 } }
   const later = viewAt(frameOf({ nodes: nodes((id) => roles[id] ?? { term: 4 }) }))
   expect(withoutIsolates(leadershipText(later))).toBe(
-    'This tab is the leader in term 3. It has not heard yet that this term is over. chi leads.',
+    'This tab is the leader in term 3. It does not know yet that this term is over. chi leads.',
   )
 })
 
@@ -61,6 +61,6 @@ test('a stale leader in a minority partition is shown as leader without a majori
   const cut = { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] } as const
   const roles: Readonly<Record<string, Partial<DrawnNode>>> = { ana: { role: 'leader', term: 3 }, chi: { role: 'leader', term: 4 } }
   const partitioned = viewAt(frameOf({ nodes: nodes((id) => roles[id] ?? {}), faults: [cut] }))
-  expect(leadershipText(partitioned)).toBe('This tab is the leader in term 3, but too few tabs are in touch to agree on anything.')
+  expect(leadershipText(partitioned)).toBe('This tab is the leader in term 3, but too few tabs are connected to agree on anything.')
   expect(tabStatusText(partitioned.tabs[0]!, partitioned, 0)).toBe('Leader, without a majority')
 })

@@ -8,7 +8,7 @@ import { asMessage } from '../../text/message.ts'
 import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
 import { short, GENERAL, youAre } from '../messages/general.ts'
-import { conflictTexts } from '../messages/recovery.ts'
+import { conflictTexts, keepLabel, RECOVERY } from '../messages/recovery.ts'
 import { copiedText, IMPORT_EXPORT } from '../messages/import-export.ts'
 import { ALL_DONE, typingText, ITEM, itemStatusText } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
@@ -67,7 +67,7 @@ function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
 function otherEntries(id: ItemId, text: string, controls: Controls): readonly MenuEntry[] {
   return [
     { is: 'act', label: ITEM.useMineOf(isolate(short(text))), act: () => controls.action({ do: 'use-other', id }) },
-    { is: 'act', label: GENERAL.fine, act: () => controls.action({ do: 'keep-this', id }) },
+    { is: 'act', label: RECOVERY.keepThis, act: () => controls.action({ do: 'keep-this', id }) },
     { is: 'line' },
   ]
 }
@@ -81,7 +81,7 @@ function conflictEntries(conflict: ShownConflict, controls: Controls): readonly 
     act: () => controls.action({ do: act, conflict: conflict.id }),
   })
   if (use === null) return [entry(`${GENERAL.fine}: ${words}`, 'fine'), { is: 'line' }]
-  return [entry(`${use}: ${words}`, 'use-that'), entry(GENERAL.fine, 'fine'), { is: 'line' }]
+  return [entry(`${use}: ${words}`, 'use-that'), entry(keepLabel(conflict), 'fine'), { is: 'line' }]
 }
 
 interface ListMenuActions {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and "Fine" to dismiss it. */
+  /** A conflict line below an item: what happened to the user's version, an optional button to apply it, and one to dismiss it. */
   import UserText from '../components/UserText.svelte'
   import { GENERAL } from '../messages/general.ts'
 
@@ -7,17 +7,19 @@
     words: string
     /** Label of the apply button. Null if there is no version to apply. */
     use?: string | null
+    /** Label of the dismiss button. */
+    keep?: string
     onuse?: () => void
     onkeep: () => void
   }
-  let { words, use = null, onuse, onkeep }: Props = $props()
+  let { words, use = null, keep = GENERAL.fine, onuse, onkeep }: Props = $props()
 </script>
 
 <div class="decide">
   <span><UserText {words} /></span>
   <span class="acts">
     {#if use !== null}<button type="button" class="button line small" onclick={onuse}>{use}</button>{/if}
-    <button type="button" class="button small" onclick={onkeep}>{GENERAL.fine}</button>
+    <button type="button" class="button small" onclick={onkeep}>{keep}</button>
   </span>
 </div>
 

@@ -3,7 +3,7 @@
   import ConflictActions from './ConflictActions.svelte'
   import type { Controls } from './controls.svelte.ts'
   import type { ShownConflict } from '../../view.ts'
-  import { conflictTexts } from '../messages/recovery.ts'
+  import { conflictTexts, keepLabel } from '../messages/recovery.ts'
 
   let { conflicts, controls }: { conflicts: readonly ShownConflict[]; controls: Controls } = $props()
 </script>
@@ -13,6 +13,7 @@
   <ConflictActions
     {words}
     {use}
+    keep={keepLabel(conflict)}
     onuse={() => controls.action({ do: 'use-that', conflict: conflict.id })}
     onkeep={() => controls.action({ do: 'fine', conflict: conflict.id })}
   />

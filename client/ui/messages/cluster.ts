@@ -73,7 +73,7 @@ export function tabStatusText(tab: Tab, { leader, tabs }: ClusterView, now: Mill
   return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }
 
-/** Appends the relay, if there is one: "Follower, over Ana’s laptop". */
+/** Appends the relay, if there is one: "Follower, via Ana’s laptop". */
 function withRelay(role: string, { way }: Tab, tabs: readonly Tab[]): string {
   if (way === 'straight') return role
   if (way === 'server') return CLUSTER.overServer(role)

@@ -14,7 +14,7 @@ const PEOPLE = textsOf('people')
 
 /** The most name characters that fit below the title, where a phone has two lines. */
 const NAMES_MAX = 26
-/** The lower limit for names that follow the "Your copy of …" sentence. */
+/** The lower limit for names that follow the "Your copy from …" sentence. */
 const SHORT_NAMES_MAX = 10
 
 /** "Ben’s phone", or "Ben" if the device is unknown. A keeper is shown by its name alone. */
@@ -123,12 +123,13 @@ export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string
  */
 export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
+  const useVersion = isOwn ? RECOVERY.useThat : RECOVERY.useOther
   switch (conflict.is) {
     case 'name':
     case 'text':
-      return [isOwn ? BACK.had(device, isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), RECOVERY.useThat]
+      return [isOwn ? BACK.had(device, isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), useVersion]
     case 'done':
-      return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), RECOVERY.useThat]
+      return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), useVersion]
     case 'place':
       return [isOwn ? BACK.hadElsewhere(device) : OTHER_COPY.hadElsewhere, BACK.moveIt]
     case 'taken':
@@ -139,4 +140,9 @@ export function conflictTexts(conflict: ShownConflict, device: string | null): r
     case 'gone':
       return [isOwn ? BACK.somebodyDeleted(isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), GENERAL.addAgain]
   }
+}
+
+/** Labels the button that dismisses a conflict. A deleted item or a lost take has no version to keep. */
+export function keepLabel({ is }: ShownConflict): string {
+  return is === 'gone' || is === 'taken' ? GENERAL.fine : RECOVERY.keepThis
 }

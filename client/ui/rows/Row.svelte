@@ -17,6 +17,7 @@
   import { withLinks } from '../../text/web-links.ts'
   import type { Item } from '../../view.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
+  import { RECOVERY } from '../messages/recovery.ts'
   import { editConflictText } from '../messages/edit-conflict.ts'
   import { TAKING, takenFirstText } from '../messages/taking.ts'
 
@@ -148,6 +149,7 @@
           <ConflictActions
             words={editConflictText(item.other)}
             use={ITEM.useMine}
+            keep={RECOVERY.keepThis}
             onuse={() => controls.action({ do: 'use-other', id: item.id })}
             onkeep={() => controls.action({ do: 'keep-this', id: item.id })}
           />
