@@ -449,6 +449,10 @@ export const en = {
     cancel: 'Cancel',
     takeItToo: 'Include',
     heading: 'looks like a heading',
+    total: 'looks like a total',
+    note: 'looks like notes',
+    uncertain: 'The items and ticks are a guess. Please check them.',
+    more: (items: number) => `${number(items)} more`,
     nothing: 'No items found.',
     /** Error when exporting a list that is not open. */
     noCopy: 'This browser has no copy that can be read here. Open the list, and save a copy there.',
