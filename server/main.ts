@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import { join } from 'node:path'
 import { publicUrls, localName } from './http/public-urls.ts'
 import { ownCertificate, type Certificate } from './http/certificate.ts'
+import { LevelDbMissing } from './keeper/leveldb/database.ts'
 import { logToStdout, reasonOf } from './log.ts'
 import { startServer } from './server.ts'
 import { readSettings, type ServerSettings } from './settings.ts'
@@ -29,7 +30,9 @@ if (server.noHttps !== null) {
   print(`There is no https: ${describeListenError(server.noHttps, { setting: 'HTTPS_PORT', port: Number(httpsPort), host })}.`)
   if (others.some((address) => address.startsWith('http:'))) print('Phones and other computers can read and edit, but they store nothing.')
 }
-if (server.noKeeper !== null) {
+if (server.noKeeper instanceof LevelDbMissing) {
+  print(`This server keeps no lists: ${server.noKeeper.message}.`, 'Everything else works. KEEP=off turns this message off.')
+} else if (server.noKeeper !== null) {
   print(`This server keeps no lists: ${settings.keep} cannot be used (${reasonOf(server.noKeeper)}).`)
   print('It goes on trying. KEEP can name another folder.')
 }

@@ -4,7 +4,7 @@ import { reasonOf } from '../log.ts'
 import { serveDeletions } from './delete-requests.ts'
 import { damagedCopiesOf, namesIn } from './folder-files.ts'
 import { Keeper } from './keeper.ts'
-import { FolderInUse } from './leveldb/database.ts'
+import { FolderInUse, LevelDbMissing, loadLevelDb } from './leveldb/database.ts'
 import { hasFreeSpace } from './storage.ts'
 
 type KeeperOptions = Parameters<typeof Keeper.open>[0] & { readonly count: (event: string) => void }
@@ -58,6 +58,8 @@ export class KeeperService {
   async #tryToOpen(): Promise<void> {
     const { folder, problems } = this.#options
     try {
+      // A missing folder is opened only at the first Keep, which would be too late to find this out.
+      loadLevelDb()
       this.keeper = await Keeper.open(this.#options, !existsSync(folder))
       this.failure = null
       problems.resolve('no-keeper')
@@ -68,6 +70,7 @@ export class KeeperService {
   }
 
   #retry(backoff: number, onOpened: (keeper: Keeper) => void): void {
+    if (this.failure instanceof LevelDbMissing) return
     if (this.failure instanceof FolderInUse && performance.now() - this.#startedAt > IN_USE_TIMEOUT_MS) return
     this.#schedule(backoff, async () => {
       await this.#tryToOpen()

@@ -49,6 +49,15 @@ test('at startup the server prints separate URLs for this computer and for other
   )
 })
 
+test('on a platform without a LevelDB binary the server names the cause, keeps no lists, and goes on serving', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'flotilla-keep-'))
+  ended.push(() => rm(folder, { recursive: true }))
+  const { said } = await started({ HOST: '127.0.0.1', KEEP: join(folder, 'lists'), npm_config_platform: 'freebsd' })
+  expect(said).toMatch(/keeps no lists: LevelDB does not load on this platform \(No native build was found for platform=freebsd/)
+  const health = await fetch(`${/^Flotilla is at (.*)$/m.exec(said)![1]}healthz`)
+  expect(await health.json()).toMatchObject({ problems: { 'no-keeper': 1 } })
+})
+
 test('without a writable home folder the server still serves https, and warns that the certificate is not stored', async () => {
   const file = join(await mkdtemp(join(tmpdir(), 'flotilla-home-')), 'file')
   ended.push(() => rm(join(file, '..'), { recursive: true }))

@@ -1,6 +1,7 @@
 /** Opens and creates LevelDB databases. Only this file uses classic-level. */
 import { createHash } from 'node:crypto'
-import { ClassicLevel } from 'classic-level'
+import { createRequire } from 'node:module'
+import type { ClassicLevel } from 'classic-level'
 import type { StoredRecord } from './snapshot.ts'
 
 export type Database = ClassicLevel<string, Uint8Array>
@@ -13,11 +14,30 @@ export class FolderInUse extends Error {
   }
 }
 
+export class LevelDbMissing extends Error {
+  constructor(cause: unknown) {
+    const reason = (cause instanceof Error ? cause.message : String(cause)).trim().split('\n')[0]
+    super(`LevelDB does not load on this platform (${reason}). To compile it, allow its install script and run "npm rebuild classic-level"`)
+  }
+}
+
+/**
+ * Throws `LevelDbMissing` if the native module does not load. It is required, not imported, because Node 20 reports a failed import of
+ * CommonJS as an unhandled rejection even if it is caught.
+ */
+export function loadLevelDb(): typeof ClassicLevel {
+  try {
+    return (createRequire(import.meta.url)('classic-level') as { readonly ClassicLevel: typeof ClassicLevel }).ClassicLevel
+  } catch (error) {
+    throw new LevelDbMissing(error)
+  }
+}
+
 export async function openDatabase(
   folder: string,
   options: { readonly createIfMissing: boolean; readonly errorIfExists?: boolean },
 ): Promise<Database> {
-  const database: Database = new ClassicLevel(folder, { keyEncoding: 'utf8', valueEncoding: 'view', ...options })
+  const database: Database = new (loadLevelDb())(folder, { keyEncoding: 'utf8', valueEncoding: 'view', ...options })
   await database.open().catch((error: unknown) => {
     throw hasCode(error, 'LEVEL_LOCKED') ? new FolderInUse() : error
   })
