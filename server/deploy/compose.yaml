@@ -4,6 +4,8 @@ services:
     build:
       context: ../..
       dockerfile: server/deploy/Containerfile
+      args:
+        NODE_MAJOR: ${NODE_MAJOR:-24}
     restart: unless-stopped
     environment:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
@@ -24,6 +26,10 @@ services:
     volumes:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro,z
       - caddy:/data
+networks:
+  default:
+    # Otherwise Docker shows all IPv6 visitors as its gateway, and they share one rate limit.
+    enable_ipv6: true
 volumes:
   lists:
   caddy:

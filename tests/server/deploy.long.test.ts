@@ -49,7 +49,7 @@ async function imageOf(file: string): Promise<Image> {
       const [, name = 'last'] = / AS (\w+)$/.exec(rest) ?? []
       image = { root: join(folder, name), workdir: '/', env: {}, check: [], command: [] }
       stages.set(name, image)
-    } else if (word !== '') await runInstruction(image!, word, rest, stages)
+    } else if (word !== '' && word !== 'ARG') await runInstruction(image!, word, rest, stages)
   }
   return image!
 }
@@ -77,7 +77,6 @@ async function runInstruction(image: Image, word: string, rest: string, stages: 
       image.command = JSON.parse(rest)
       return undefined
     case 'USER':
-    case 'VOLUME':
     case 'EXPOSE':
       return undefined
     default:
@@ -112,12 +111,11 @@ async function runUntilUp(
   return { code, took: performance.now() - since }
 }
 
-test('the Containerfile builds a server that passes its health check, keeps lists in its volume, and exits cleanly', async () => {
+test('the Containerfile builds a server that passes its health check on another PORT, keeps lists in its volume, and exits cleanly', async () => {
   const port = await freePort()
-  const check = image.check.map((word) => word.replace('localhost:3000', `localhost:${port}`))
   const options = { cwd: image.root + image.workdir, env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' } }
   const isHealthy = () =>
-    run(check[0]!, check.slice(1)).then(
+    run(image.check[0]!, image.check.slice(1), options).then(
       () => true,
       () => false,
     )
