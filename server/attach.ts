@@ -16,8 +16,8 @@ const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 export interface SignalingOptions {
   /** STUN and TURN servers, for tabs on different networks. None by default, so that no outside server is used. */
   readonly ice?: readonly IceServer[]
-  /** Trust the last X-Forwarded-For entry. Enable this only behind a proxy that sets it. */
-  readonly trustProxy?: boolean
+  /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
+  readonly trustProxy?: boolean | number
 }
 
 /** Pass this to `openRoom` as `server` to let this process join a room without a network connection. */

@@ -2,16 +2,17 @@
 import { isIP } from 'node:net'
 
 /**
- * The address in the last entry of X-Forwarded-For, which the nearest proxy wrote. Null if it has none (`unknown`, or an invented name).
- * An entry may have a port, quotes, spaces, and brackets around IPv6.
+ * The client's address in X-Forwarded-For behind this many proxies, each of which appends one entry. Earlier entries are the client's own
+ * claims. Null if that entry is no address (`unknown`, or an invented name). It may have a port, quotes, spaces, and brackets around IPv6.
  */
-export function forwardedAddress(header: string | readonly string[] | undefined): string | null {
-  const entry = [header ?? '']
+export function forwardedAddress(header: string | readonly string[] | undefined, proxies = 1): string | null {
+  const [entry] = [header ?? '']
     .flat()
     .join(',')
     .split(',')
     .map((text) => text.replaceAll(/["\s]/g, ''))
-    .findLast((text) => text !== '')
+    .filter((text) => text !== '')
+    .slice(-proxies)
   if (entry === undefined) return null
   const bare = /^\[([^\]]*)\](?::\w*)?$/.exec(entry)?.[1] ?? /^([\d.]+):\w*$/.exec(entry)?.[1] ?? entry
   return isIP(bare) === 0 ? null : bare

@@ -2,7 +2,15 @@
 import { createAnonymizer, type Logger } from './log.ts'
 
 /** Problem kinds, which are also the names of their log events. docs/running.md explains each. */
-export const PROBLEM_KINDS = ['no-keeper', 'disk-full', 'write-failed', 'folder-lost', 'damaged-folder', 'damaged-list'] as const
+export const PROBLEM_KINDS = [
+  'no-keeper',
+  'disk-full',
+  'write-failed',
+  'folder-lost',
+  'damaged-folder',
+  'damaged-list',
+  'redis-refused',
+] as const
 export type ProblemKind = (typeof PROBLEM_KINDS)[number]
 
 const FAILURE_EVENTS: readonly string[] = [

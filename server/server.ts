@@ -32,14 +32,18 @@ export interface ServerOptions {
   readonly https?: HttpsOptions | undefined
   /** The page's URL behind a proxy or tunnel, with a trailing slash. Its path is the prefix under which the page is served. */
   readonly publicUrl?: string | undefined
-  /** Trust the last X-Forwarded-For entry. Enable this only behind a proxy that sets it. */
-  readonly trustProxy?: boolean
+  /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
+  readonly trustProxy?: boolean | number
   /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
   readonly keep?: string | undefined
   readonly limits?: Partial<ServerLimits>
   readonly keeperLimits?: Partial<KeeperLimits>
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis?: string | undefined
+  /** False accepts any certificate of that Redis. */
+  readonly redisTlsVerify?: boolean
+  /** Also share rooms with servers of 0.3.0, during a rolling upgrade. */
+  readonly redisLegacyChannel?: boolean
   readonly log?: Logger
 }
 
@@ -62,16 +66,16 @@ export interface RunningServer {
 /** Longer than the idle timeouts of proxies and load balancers, which would otherwise sometimes send a request on a closing connection. */
 const KEEP_ALIVE_MS = 620_000
 
-/** Rejects if the port is not available. */
+/** Rejects if the port is not available, or Redis is unusable. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { ice = [], trustProxy = false, host } = options
   const { log, failures } = countingFailures(options.log ?? logNothing)
   const http = createServer({ keepAliveTimeout: KEEP_ALIVE_MS })
   const closeSockets = trackSockets(http)
   const limits = { ...SERVER_LIMITS, ...options.limits }
-  const stun = await openStun(options, log)
-  const bridge = await connectRedis(options, log)
   const problems = new Problems(log)
+  const bridge = await connectRedis(options, log, problems)
+  const stun = await openStun(options, log)
   const service = await openKeeper(options, { log, problems, bridge, socketServer: () => socketServer })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
   let noHttps: unknown = null
@@ -98,6 +102,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   serveHttp(http, socketServer, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
   port = await listen(http, options).catch(async (error: unknown) => {
     await Promise.all([https?.close(), stun?.close(), service?.close()])
+    bridge?.end()
     throw error
   })
   log('listening', { port, https: httpsPort, stun: stun?.port ?? null })
@@ -140,10 +145,14 @@ function isOwnPort({ publicUrl, https }: ServerOptions): boolean {
   return protocol === 'https:' && Number(port || 443) === https?.port
 }
 
-async function connectRedis({ redis }: ServerOptions, log: Logger): Promise<RedisBridge | null> {
-  if (redis === undefined) return null
-  const { RedisBridge } = await import('./signaling/redis-bridge.ts')
-  return RedisBridge.connect(redis, log)
+async function connectRedis(options: ServerOptions, log: Logger, problems: Problems): Promise<RedisBridge | null> {
+  const { redis: url, redisTlsVerify: verifiesCertificate = true, redisLegacyChannel: usesLegacyChannel = false } = options
+  if (url === undefined) return null
+  const [{ RedisBridge }, { RedisConnection }] = await Promise.all([
+    import('./signaling/redis-bridge.ts'),
+    import('./signaling/redis-connection.ts'),
+  ])
+  return new RedisBridge(await RedisConnection.open({ url, verifiesCertificate, usesLegacyChannel }, log, problems), log)
 }
 
 /** Creates the socket server. The keeper may appear later, once its folder has become usable. */

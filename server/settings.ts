@@ -22,11 +22,14 @@ export interface ServerSettings {
   readonly certificates: string
   readonly publicUrl: string | undefined
   readonly connectTo: readonly string[]
-  readonly trustProxy: boolean
+  /** The number of trusted proxies. */
+  readonly trustProxy: number
   /** The folder for lists that users ask this server to keep. */
   readonly keep: string | undefined
   /** The URL of the Redis through which servers behind one address share their rooms. */
   readonly redis: string | undefined
+  readonly redisTlsVerify: boolean
+  readonly redisLegacyChannel: boolean
 }
 
 type Environment = Readonly<Record<string, string | undefined>>
@@ -37,6 +40,7 @@ const PORT = 'a port from 0 to 65535'
 const PORT_OR_OFF = `${PORT}, or "off"`
 const STUN = 'up to 8 addresses like stun:stun.example.org:3478'
 const TURN = 'up to 8 addresses like turn:turn.example.org:3478?transport=udp'
+const REDIS = 'an address like redis://:password@localhost:6379/0. In a password, percent-encode / ? # % and spaces (%2F %3F %23 %25 %20)'
 const HOST_AND_PORT = String.raw`(?:[\w.-]{1,253}|\[[\da-fA-F:.]{2,45}\])(?::(\d{1,5}))?`
 /** RFC 7064. Browsers refuse to create any connection if a STUN URL has extra parts, such as a transport. */
 const STUN_URL = new RegExp(`^stuns?:${HOST_AND_PORT}$`)
@@ -53,7 +57,7 @@ export function readSettings(environment: Environment, dist: string): ServerSett
   const read = <T>(name: string, expected: string, parse: Parse<T>): T | undefined => {
     const text = env[name] ?? ''
     const value = text === '' ? undefined : parse(text)
-    if (value === null) wrong.push(`${name}=${withoutPassword(text)}: expected ${expected}.`)
+    if (value === null) wrong.push(`${name}=${name === 'REDIS_URL' ? redisHostOf(text) : withoutPassword(text)}: expected ${expected}.`)
     return value ?? undefined
   }
   const port = read('PORT', PORT, parsePort) ?? 3_000
@@ -76,8 +80,10 @@ export function readSettings(environment: Environment, dist: string): ServerSett
       read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ?? join(home(), '.flotilla'),
     publicUrl: read('PUBLIC_URL', 'the address of the page, like https://example.org/lists/', parsePageUrl),
     connectTo: read('SIGNALING_ORIGINS', 'origins like https://signals.example.org', origins) ?? [],
-    trustProxy: read('TRUST_PROXY', '1 or 0', parseBoolean) ?? false,
-    redis: read('REDIS_URL', 'an address like redis://localhost:6379', parseRedisUrl),
+    trustProxy: read('TRUST_PROXY', 'the number of proxies in front of this server, from 0 to 9', parseProxies) ?? 0,
+    redis: read('REDIS_URL', REDIS, parseRedisUrl),
+    redisTlsVerify: read('REDIS_TLS_VERIFY', '"on" or "off"', parseBoolean) ?? true,
+    redisLegacyChannel: read('REDIS_LEGACY_CHANNEL', '"on" or "off"', parseBoolean) ?? false,
     keep: keeperFolder(read('KEEP', 'a folder, or "off"', expandHome)),
   }
   return wrong.length === 0 ? settings : { wrong }
@@ -91,13 +97,32 @@ function bare(text: string): string {
     .trim()
 }
 
-/** Hides the password in a URL, because error messages end up in logs. */
+/** Hides everything between the scheme and the last `@`, and password parameters, because error messages end up in logs. */
 function withoutPassword(address: string): string {
-  return address.replace(/:[^:@/\s]*@/, ':…@')
+  return address.replace(/((?:password|credential|secret|token)=).*/is, '$1…').replace(/^([a-z]+:\/\/|turns?:|stuns?:)?.*@/is, '$1…@')
 }
 
+/** Only the scheme and the host. Providers write Redis addresses in many forms, so any other part may be a password. */
+function redisHostOf(text: string): string {
+  const [, scheme = '', host = ''] = /^([a-z]+:\/\/)(?:[^?]*@([\w.-]+(?::\d+)?)(?:\/\d*)?$)?/is.exec(text) ?? []
+  return `${scheme}…${host === '' ? '' : `@${host}`}`
+}
+
+/** An unencoded `/`, `?` or `#` ends the host early, so that the rest of a password would be taken for a database or a parameter. */
 function parseRedisUrl(text: string): string | null {
-  return /^rediss?:\/\/\S+$/.test(text) && URL.canParse(text) ? text : null
+  if (!/^rediss?:\/\/[^\s/?#]+(?:\/\d*)?(?:\?[^\s#@]*)?$/.test(text)) return null
+  try {
+    const { username, password } = new URL(text)
+    decodeURIComponent(`${username}:${password}`)
+    return text
+  } catch {
+    return null
+  }
+}
+
+function parseProxies(text: string): number | null {
+  const value = /^\d$/.test(text) ? text : parseBoolean(text)
+  return value === null ? null : Number(value)
 }
 
 /** Expands a leading `~`, which only a shell would do, and not inside quotes. */
@@ -134,11 +159,11 @@ function iceUrls(text: string, syntax: RegExp): readonly string[] | null {
   return urls.length > 0 && urls.length <= URLS_MAX && urls.every(isValid) ? urls : null
 }
 
-/** Normalizes the page's URL and adds a trailing slash. Null if it is invalid. */
+/** Normalizes the page's URL, which is printed and shared: drops a user name and password, and adds a trailing slash. Null if invalid. */
 function parsePageUrl(text: string): string | null {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '') return null
-  return url.href.endsWith('/') ? url.href : `${url.href}/`
+  return url.origin + url.pathname.replace(/\/?$/, '/')
 }
 
 function origins(text: string): readonly string[] | null {
@@ -163,7 +188,10 @@ function readCertificate({ TLS_CERT = '', TLS_KEY = '' }: Environment, wrong: st
     createSecureContext(own)
     return own
   } catch (error) {
-    wrong.push(`TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`)
+    // Hosting dashboards invite pasting the key itself, and the error would repeat it.
+    if (`${TLS_CERT}${TLS_KEY}`.includes('-----BEGIN'))
+      wrong.push('TLS_CERT, TLS_KEY: expected the names of PEM files, not their contents.')
+    else wrong.push(`TLS_CERT=${TLS_CERT}, TLS_KEY=${TLS_KEY}: expected a certificate and its key as PEM files (${messageOf(error)}).`)
     return null
   }
 }

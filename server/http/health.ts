@@ -24,7 +24,8 @@ export class Health {
 
   /**
    * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with `?strict`: a restart
-   * fixes none of them, and a failing probe would take signaling away from every list.
+   * fixes none of them, and a failing probe would take signaling away from every list. The exception is a refusal by Redis, which fails
+   * readiness, because this server's tabs would not meet those of the others.
    */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request)
@@ -33,7 +34,7 @@ export class Health {
       const problems = this.#options.problems.current
       const ok = Object.keys(problems).length === 0
       const passes = ok || !/[?&]strict(?:[=&]|$)/.test(request.url ?? '')
-      const ready = passes && !this.isShuttingDown
+      const ready = passes && !this.isShuttingDown && !('redis-refused' in problems)
       if (path === '/healthz') sendJson(response, { ok, problems, ...this.#state() }, passes ? 200 : 503)
       else sendJson(response, ok ? { ready } : { ready, problems }, ready ? 200 : 503)
     } else return false

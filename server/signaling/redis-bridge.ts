@@ -1,13 +1,12 @@
 /**
  * Shares rooms between signaling servers behind one address, through Redis (N14). A tab on another server is a virtual peer here: it
- * occupies a room slot, and signals for it are forwarded. Only this file uses socket.io's Redis adapter.
+ * occupies a room slot, and signals for it are forwarded.
  */
-import { createAdapter } from '@socket.io/redis-adapter'
-import { Redis } from 'ioredis'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import type { JoinRequest, ServerToClient, RelayedSignal } from '../../shared/signaling.ts'
 import type { Logger } from '../log.ts'
 import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
+import type { RedisConnection } from './redis-connection.ts'
 import type { Rooms, RoomSlot } from './rooms.ts'
 import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
 
@@ -31,14 +30,6 @@ type ServerPayload =
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
   | KeeperMessage
 type ServerMessage = ServerPayload & { readonly from: string }
-
-/** The part of socket.io's server that the bridge uses. */
-interface Bus {
-  adapter(adapter: ReturnType<typeof createAdapter>): unknown
-  on(event: typeof EVENT, listener: (message: ServerMessage) => void): unknown
-  /** Broadcasts to all other servers. */
-  serverSideEmit(event: typeof EVENT, message: ServerMessage): unknown
-}
 
 /** The part of `SocketServer` that the bridge uses. */
 interface LocalServer {
@@ -65,19 +56,6 @@ interface RemoteSlot extends AnnouncedSlot {
   leave(): void
 }
 
-/** Swallows command rejections. The adapter handles none, so a command during a Redis outage would crash the process. */
-class Connection extends Redis {
-  override sendCommand(...sent: Parameters<Redis['sendCommand']>): unknown {
-    const answer = super.sendCommand(...sent)
-    Promise.resolve(answer).catch(() => {})
-    return answer
-  }
-}
-
-const CONNECTION = { lazyConnect: true, connectTimeout: 5_000 } as const
-/** The publisher queues nothing while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full state. */
-const PUBLISHER = { ...CONNECTION, enableOfflineQueue: false, commandTimeout: 2_000, socketTimeout: 2_000 } as const
-const EVENT = 'neighbour'
 const HEARTBEAT_INTERVAL_MS = 1_000
 const SERVER_TIMEOUT_MS = 4_000
 /** Check that lists have two keepers once in this many heartbeats. */
@@ -87,13 +65,10 @@ const BUFFERED_MAX = 8 * 1024 * 1024
 
 export class RedisBridge {
   readonly #id = crypto.randomUUID()
-  /** The command connection, which rate limiters also use for counts that all servers share. */
-  readonly redis: Redis
-  readonly #subscriber: Redis
+  readonly #connection: RedisConnection
   readonly #log: Logger
   readonly #peerServers = new Map<string, PeerServer>()
   readonly #localSlots = new Map<string, AnnouncedSlot>()
-  #io: Bus | null = null
   #socketServer: LocalServer | null = null
   #keeper: ListKeeper | null = null
   #redundancy: KeeperRedundancy | null = null
@@ -102,35 +77,22 @@ export class RedisBridge {
   #isShuttingDown = false
   #timer: NodeJS.Timeout | undefined
 
-  private constructor(redis: Redis, listener: Redis, log: Logger) {
-    this.redis = redis
-    this.#subscriber = listener
+  /** During a Redis outage, each server keeps serving its own tabs. */
+  constructor(connection: RedisConnection, log: Logger) {
+    this.#connection = connection
     this.#log = log
   }
 
-  /** Rejects if Redis is unreachable. If Redis is lost later, each server keeps serving its own tabs until it is back. */
-  static async connect(url: string, log: Logger): Promise<RedisBridge> {
-    const [publisher, listener] = [new Connection(url, PUBLISHER), new Connection(url, CONNECTION)]
-    for (const connection of [publisher, listener]) connection.on('error', (error) => log('redis', { why: String(error) }))
-    try {
-      await Promise.all([publisher.connect(), listener.connect()])
-    } catch (error) {
-      for (const connection of [publisher, listener]) connection.disconnect()
-      const { host } = new URL(url)
-      throw new Error(`Redis at ${host} does not answer. REDIS_URL can name another one`, { cause: error })
-    }
-    return new RedisBridge(publisher, listener, log)
+  /** The command connection, which rate limiters also use for counts that all servers share. */
+  get redis(): RedisConnection['commands'] {
+    return this.#connection.commands
   }
 
   /** Starts the bridge. Call it once, before any tab joins. */
-  begin(io: Bus, socketServer: LocalServer, keeper: ListKeeper | null): void {
-    this.#io = io
+  begin(socketServer: LocalServer, keeper: ListKeeper | null): void {
     this.#socketServer = socketServer
-    // Pub/sub channels are shared by all Redis databases, so the key includes the number. Database 0 uses the adapter's default key, which
-    // older servers use for every database.
-    const { db = 0 } = this.redis.options
-    io.adapter(createAdapter(this.redis, this.#subscriber, db === 0 ? {} : { key: `socket.io-db${db}` }))
-    io.on(EVENT, (message: ServerMessage) => this.#handle(message))
+    // Only this installation's servers publish on its channel.
+    this.#connection.onMessage((message) => this.#handle(message as ServerMessage))
     this.#publish({ is: 'who' })
     if (keeper !== null) this.attachKeeper(keeper, socketServer)
     this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
@@ -168,10 +130,9 @@ export class RedisBridge {
     clearInterval(this.#timer)
   }
 
-  /** Disconnects without waiting for anything, because Redis may be unreachable. */
   end(): void {
     this.handOver()
-    for (const connection of [this.redis, this.#subscriber]) connection.disconnect()
+    this.#connection.end()
   }
 
   #createRedundancy(keeper: ListKeeper, { rooms }: LocalServer): KeeperRedundancy {
@@ -179,7 +140,7 @@ export class RedisBridge {
     const keeping = (): readonly KeepingServer[] => [...this.#peerServers].flatMap(([id, { keeps, key }]) => (keeps ? [{ id, key }] : []))
     const keepers = new KeeperRedundancy({ redis: this.redis, keeper, keepersIn, keeping, send: (message) => this.#publish(message) })
     void keepers.compareAll()
-    for (const connection of [this.redis, this.#subscriber]) connection.on('ready', () => void keepers.compareAll())
+    this.#connection.onReconnect(() => void keepers.compareAll())
     return keepers
   }
 
@@ -189,11 +150,12 @@ export class RedisBridge {
   }
 
   #publish(message: ServerPayload): void {
-    this.#io?.serverSideEmit(EVENT, { ...message, from: this.#id })
+    this.#connection.publish({ ...message, from: this.#id })
   }
 
   #handle(message: ServerMessage): void {
     const { from } = message
+    if (from === this.#id) return undefined
     const other: PeerServer = this.#peerServers.get(from) ?? { heardAt: 0, changes: 0, keeps: false, seats: new Map() }
     this.#peerServers.set(from, other)
     other.heardAt = performance.now()

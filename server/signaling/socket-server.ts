@@ -45,7 +45,8 @@ interface Options {
   readonly ice: readonly IceServer[]
   /** This server's STUN port, or null if STUN is disabled. */
   readonly stun: number | null
-  readonly trustProxy: boolean
+  /** The number of proxies whose X-Forwarded-For entries are trusted. True is one. */
+  readonly trustProxy: boolean | number
   /** Null if this server keeps no lists. */
   readonly keeper: ListKeeper | null
   /** The bridge to other servers behind the same address. Null without Redis. */
@@ -89,7 +90,7 @@ export class SocketServer {
   constructor(options: Options) {
     this.#options = options
     this.#connects = new AddressRate('connects', options.limits.connects, options.neighbours?.redis ?? null)
-    const tcp = options.trustProxy ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
+    const tcp = Number(options.trustProxy) > 0 ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
     limitTcp(options.http, tcp, () => this.count(`refused:${TOO_MANY_CONNECTIONS}`))
     const connections = new Connections({
       limits: options.limits,
@@ -108,7 +109,7 @@ export class SocketServer {
     this.#io.engine.on('connection_error', ({ context }: EngineError) =>
       this.count(context?.message === TOO_MANY_CONNECTIONS ? `refused:${TOO_MANY_CONNECTIONS}` : 'connection-malformed'),
     )
-    options.neighbours?.begin(this.#io, this, options.keeper)
+    options.neighbours?.begin(this, options.keeper)
   }
 
   counts(): Readonly<Record<string, number>> {
@@ -361,7 +362,8 @@ export class SocketServer {
 
   /** `peer` is the remote address. Pass it where known, because a request loses it once its TCP connection has closed. */
   #addressOf(request: IncomingMessage, peer = request.socket.remoteAddress ?? ''): string {
-    const forwarded = this.#options.trustProxy ? forwardedAddress(request.headers['x-forwarded-for']) : null
+    const proxies = Number(this.#options.trustProxy)
+    const forwarded = proxies > 0 ? forwardedAddress(request.headers['x-forwarded-for'], proxies) : null
     return addressKey(forwarded ?? peer)
   }
 }

@@ -45,8 +45,8 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   },
   'shared/sim': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/keeper', 'shared/list', 'shared/list-client'], packages: [] },
   'server/signaling': {
-    ours: ['shared', 'server/log.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
-    packages: ['node:', 'socket.io', 'ioredis', '@socket.io/redis-adapter', 'rate-limiter-flexible'],
+    ours: ['shared', 'server/log.ts', 'server/problems.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
+    packages: ['node:', 'socket.io', 'ioredis', 'rate-limiter-flexible'],
   },
   'server/http': {
     ours: ['server/signaling', 'server/problems.ts', 'server/tcp-limits.ts'],

@@ -31,7 +31,24 @@ test.each([
   [undefined, null],
 ])('X-Forwarded-For %j yields the address %j', (header, address) => expect(forwardedAddress(header)).toBe(address))
 
+test.each([
+  ['203.0.113.9, 192.0.2.7, 198.51.100.1', 2, '192.0.2.7'],
+  ['203.0.113.9, 192.0.2.7, 198.51.100.1', 3, '203.0.113.9'],
+  ['192.0.2.7', 2, '192.0.2.7'],
+  ['unknown, 198.51.100.1', 2, null],
+])('X-Forwarded-For %j behind %i proxies yields the address %j', (header, proxies, address) => {
+  expect(forwardedAddress(header, proxies)).toBe(address)
+})
+
 describe('behind a proxy', () => {
+  test("behind two proxies, rate limits count each client, and ignore the client's own entries", async () => {
+    const { port } = await start({ connects: { perSecond: 0.001, burst: 1 } }, { trustProxy: 2 })
+    const from = (entries: string) => connect(port, ['websocket'], { 'x-forwarded-for': `${entries}, 198.51.100.1` })
+    using(await from('192.0.2.7'))
+    using(await from('192.0.2.8'))
+    await expect(from('203.0.113.9, 192.0.2.7')).rejects.toThrow('too-fast')
+  })
+
   test("behind a proxy, rate limits ignore the client's port, and an unknown client counts as the proxy's address", async () => {
     const { port } = await start({ connects: { perSecond: 0.001, burst: 1 } }, { trustProxy: true })
     const from = (address: string) => connect(port, ['websocket'], { 'x-forwarded-for': address })

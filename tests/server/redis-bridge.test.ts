@@ -55,7 +55,9 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
   })
 
   test('N14: a tab keeps its room slot when a slow server belatedly announces its old socket joining and leaving', async () => {
-    const bridge = await RedisBridge.connect(redis.url, () => {})
+    let deliver: (message: object) => unknown = () => null
+    const connection = { onMessage: (listener: typeof deliver) => (deliver = listener), publish() {}, end() {} }
+    const bridge = new RedisBridge(connection as never, () => {})
     ended.push(() => bridge.end())
     const rooms: Rooms = new Map()
     const seat = (request: JoinRequest) => {
@@ -63,12 +65,7 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
       join(rooms, { ...request, socket }, { rooms: 9, roomTabs: 9 })
       return { joined: { tabs: [], ice: [] }, signal() {}, leave: () => void leave(rooms, { ...request, socket }) }
     }
-    let deliver: (message: object) => unknown = () => null
-    bridge.begin(
-      { adapter() {}, on: (_, listener) => (deliver = listener as typeof deliver), serverSideEmit() {} },
-      { rooms, seat, deliver() {}, count() {} },
-      null,
-    )
+    bridge.begin({ rooms, seat, deliver() {}, count() {} }, null)
     const placed = (socket: string) => ({ seat: { room: ROOM, tab: 'a', token: 'one token', socket }, address: null })
     deliver({ from: 'quick', is: 'seated', placed: placed('newer') })
     deliver({ from: 'slow', is: 'everybody', placed: [placed('older')], changes: 1 })

@@ -27,7 +27,7 @@ test('unset and empty environment variables give the default settings', () => {
     host: undefined,
     dist: folder,
     ice: [],
-    trustProxy: false,
+    trustProxy: 0,
   })
   const names = [
     'PORT',
@@ -52,8 +52,9 @@ test.each([
   ['STUN_PORT', ['no', '3478/udp']],
   ['PUBLIC_URL', ['example.org', 'ftp://example.org/', 'https://example.org/?list', 'https://example.org/#list']],
   ['SIGNALING_ORIGINS', ['signals.example.org', 'https://signals.example.org nothing', "https://a.example; script-src 'unsafe-inline'"]],
-  ['TRUST_PROXY', ['2', '10.0.0.1']],
-  ['REDIS_URL', ['localhost:6379', 'http://localhost:6379', 'redis://', 'redis://local host']],
+  ['TRUST_PROXY', ['-1', '1.5', '10', '10.0.0.1']],
+  ['REDIS_TLS_VERIFY', ['maybe']],
+  ['REDIS_LEGACY_CHANNEL', ['socket.io']],
   ['DIST', ['/nowhere']],
   [
     'STUN_URLS',
@@ -122,7 +123,7 @@ test('valid ICE, host, URL and proxy settings are parsed', () => {
     httpsPort: 'off',
     publicUrl: 'https://example.org/lists/',
     connectTo: ['wss://signals.example.org'],
-    trustProxy: true,
+    trustProxy: 1,
     ice: [
       { urls: ['stun:stun.example.org', 'stuns:[2001:db8::1]:5349'] },
       { urls: ['turn:turn.example.org:3478?transport=udp', 'turns:192.0.2.1?transport=tcp'], username: 'fleet', credential: 'secret' },
@@ -152,7 +153,7 @@ test('settings tolerate spaces, quotes, trailing slashes and ~ for the home fold
     stunPort: 'off',
     host: '127.0.0.1',
     publicUrl: 'https://example.org/lists/',
-    trustProxy: true,
+    trustProxy: 1,
     keep: `${homedir()}/my lists/`,
     certificates: homedir(),
     redis: 'redis://localhost:6379/',
@@ -161,8 +162,43 @@ test('settings tolerate spaces, quotes, trailing slashes and ~ for the home fold
   })
 })
 
-test('the error for an invalid REDIS_URL hides the password', () => {
-  expect(wrong({ REDIS_URL: 'http://fleet:secret@localhost' })).toEqual([
-    'REDIS_URL=http://fleet:…@localhost: expected an address like redis://localhost:6379.',
-  ])
+test('TRUST_PROXY is a number of proxies', () => {
+  expect(readSettings({ TRUST_PROXY: '2' }, folder)).toMatchObject({ trustProxy: 2 })
+  expect(readSettings({ TRUST_PROXY: 'off' }, folder)).toMatchObject({ trustProxy: 0 })
+})
+
+test.each([
+  ['localhost:6379', '…'],
+  ['redis://', 'redis://…'],
+  ['redis://local host', 'redis://…'],
+  ['http://fleet:secret@localhost', 'http://…@localhost'],
+  ['redis://:sec/ret@localhost:6379', 'redis://…@localhost:6379'],
+  ['redis://fleet:1234/secret@localhost/1', 'redis://…@localhost'],
+  ['redis://fleet:1234?secret@localhost', 'redis://…'],
+  ['redis://fleet:1234#secret@localhost', 'redis://…@localhost'],
+  ['redis://:100%secret@localhost', 'redis://…@localhost'],
+  ['redis://:sec ret@a@localhost', 'redis://…@localhost'],
+  ['redis://fleet:secret', 'redis://…'],
+  ['cache.example.org:6380,password=secret,ssl=True', '…'],
+  ['redis-cli -u redis://default:secret@localhost', '…'],
+])('the invalid REDIS_URL %s is shown as %s, with advice on percent-encoding', (REDIS_URL, shown) => {
+  const [message = ''] = wrong({ REDIS_URL })
+  expect(message.split(': expected')[0]).toBe(`REDIS_URL=${shown}`)
+  expect(message).toContain('percent-encode')
+})
+
+test.each(['redis://:sec%2Fret@localhost', 'rediss://fleet:p@ss=+@[::1]:6380/2', 'redis://localhost?family=6&keyPrefix=shop:'])(
+  'the REDIS_URL %s is accepted',
+  (REDIS_URL) => expect(readSettings({ REDIS_URL }, folder)).toMatchObject({ redis: REDIS_URL }),
+)
+
+test.each([
+  { TURN_URLS: 'turn:fleet:hun/ter2@turn.example.org' },
+  { TURN_URLS: 'turn:turn.example.org?credential=hunter2' },
+  { PUBLIC_URL: 'https://fleet:hun/ter2@example.org' },
+  { PUBLIC_URL: 'https://fleet:hunter2@example.org' },
+  { SIGNALING_ORIGINS: 'fleet:hunter2@example.org' },
+  { TLS_CERT: 'cert.pem', TLS_KEY: '-----BEGIN PRIVATE KEY-----\nhunter2' },
+])('the secret in %j reaches neither a message nor the printed address', (env) => {
+  expect(JSON.stringify(readSettings(env, folder))).not.toMatch(/hun|ter2/)
 })

@@ -1,4 +1,4 @@
-/** Starts a private Redis for a test, from Debian's package. Pass its port to restart it there. */
+/** Starts a private Redis for a test, from Debian's package. Pass its port to restart it there, and `options` for its command line. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -7,9 +7,12 @@ import { freePort } from './free-port.ts'
 const PROGRAM = '/usr/bin/redis-server'
 export const hasRedis = existsSync(PROGRAM)
 
-export async function startRedis(samePort?: number): Promise<{ readonly url: string; readonly port: number; stop(): Promise<void> }> {
+export async function startRedis(
+  samePort?: number,
+  options: readonly string[] = [],
+): Promise<{ readonly url: string; readonly port: number; stop(): Promise<void> }> {
   const port = samePort ?? (await freePort())
-  const child = spawn(PROGRAM, ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no'], {
+  const child = spawn(PROGRAM, ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', ...options], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
   await new Promise<void>((resolve) => {

@@ -1,0 +1,173 @@
+/** N14: how a server separates installations on one Redis, and reports a Redis that refuses it. Each test has its own Redis. */
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createServer as createTlsServer } from 'node:tls'
+import { createAdapter } from '@socket.io/redis-adapter'
+import { Redis } from 'ioredis'
+import { Server } from 'socket.io'
+import { describe, expect, test } from 'vitest'
+import { ownCertificate } from '../../server/http/certificate.ts'
+import { freePort } from '../support/free-port.ts'
+import { hasRedis, startRedis } from '../support/redis.ts'
+import { ended, joined, ROOM, said, start, using } from './fixture.ts'
+
+async function ownRedis(...options: readonly string[]) {
+  const redis = await startRedis(undefined, options)
+  ended.push(() => redis.stop())
+  const client = () => {
+    const one = new Redis(redis.url)
+    ended.push(() => one.disconnect())
+    return one
+  }
+  return { ...redis, client }
+}
+
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'flotilla-redis-'))
+  ended.push(() => rmSync(folder, { recursive: true }))
+  return folder
+}
+
+/** Another socket.io server with the Redis adapter's default channels, which 0.3.0 used too. */
+async function socketIoApp(redis: Awaited<ReturnType<typeof ownRedis>>): Promise<Server> {
+  const subscriber = redis.client()
+  const app = new Server(createServer(), { adapter: createAdapter(redis.client(), subscriber, { requestsTimeout: 500 }) })
+  await subscriber.ping()
+  return app
+}
+
+/** Resolves once a tab on `one` has seen a new tab on `two` join its room. */
+async function meet(one: { port: number }, two: { port: number }, room = ROOM) {
+  const a = using(await joined(one.port, 'a', room))
+  using(await joined(two.port, 'b', room))
+  await a.until(said('joined'))
+  return a
+}
+
+const statusOf = async ({ port }: { port: number }, path: string) => (await fetch(`http://localhost:${port}${path}`)).status
+
+describe.runIf(hasRedis)('installations that share a Redis', () => {
+  test.each(['/1', '/0?keyPrefix=shop:'])('N14: a server at %s shares no room with servers on database 0', async (path) => {
+    const { url } = await ownRedis()
+    const other = await start({}, { redis: url + path })
+    await meet(await start({}, { redis: url }), await start({}, { redis: url }))
+    expect(using(await joined(other.port, 'c')).answer).toMatchObject({ tabs: [] })
+  })
+
+  test.each([false, true])(
+    'N14: another socket.io app cannot reach or list the sockets (legacy channel: %s)',
+    async (redisLegacyChannel) => {
+      const redis = await ownRedis()
+      const options = { redis: redis.url, redisLegacyChannel }
+      const [one, two, app] = [await start({}, options), await start({}, options), await socketIoApp(redis)]
+      const a = await meet(one, two)
+      app.emit('news')
+      app.serverSideEmit('news')
+      expect(await app.fetchSockets().catch(() => [])).toEqual([])
+      using(await joined(two.port, 'c'))
+      await a.until(([, about]) => (about as { tab?: string }).tab === 'c')
+      expect(a.received.map((event) => (event as unknown[])[0])).toEqual(['joined', 'joined'])
+    },
+  )
+
+  test('N14: a server on the legacy channel shares rooms with a server of 0.3.0 and with a fully upgraded one', async () => {
+    const redis = await ownRedis()
+    const older = await socketIoApp(redis)
+    const heard: object[] = []
+    older.on('neighbour', (message: object) => heard.push(message))
+    const [between, upgraded] = [await start({}, { redis: redis.url, redisLegacyChannel: true }), await start({}, { redis: redis.url })]
+    const a = await meet(between, upgraded)
+    const seat = { room: ROOM, tab: 'old', token: 'token', socket: 'socket' }
+    older.serverSideEmit('neighbour', { is: 'seated', from: 'older', placed: { seat, address: null } })
+    await a.until(([, about]) => (about as { tab?: string }).tab === 'old')
+    await expect.poll(() => JSON.stringify(heard)).toContain('"tab":"a"')
+    expect(JSON.stringify(heard)).not.toContain('"tab":"b"')
+  })
+})
+
+describe.runIf(hasRedis)('a Redis that refuses commands', () => {
+  test.each([
+    ['channels', ['resetchannels'], ['SUBSCRIBE', 'PUBLISH']],
+    ['publishing', ['-publish'], ['PUBLISH']],
+    ['scripts', ['-eval'], ['EVAL']],
+  ])('N14: a user without %s is logged once and fails readiness until the permission is granted', async (_, rules, commands) => {
+    const redis = await ownRedis()
+    const admin = redis.client()
+    await admin.call('acl', 'setuser', 'fleet', 'on', '>secret', '~*', '&*', '+@all', ...rules)
+    const refusals: unknown[] = []
+    const server = await start(
+      {},
+      {
+        redis: redis.url.replace('//', '//fleet:secret@'),
+        log: (event, fields) => void (event === 'redis-refused' && refusals.push(fields!['why'])),
+      },
+    )
+    expect([await statusOf(server, '/readyz'), await statusOf(server, '/healthz')]).toEqual([503, 200])
+    const denied = async () => Number(/errorstat_NOPERM:count=(\d+)/.exec(await admin.info('errorstats'))![1])
+    await expect.poll(denied).toBeGreaterThan(commands.length)
+    expect(refusals).toEqual(commands.map((command) => expect.stringContaining(`${command}: NOPERM`)))
+    await admin.call('acl', 'setuser', 'fleet', '&*', '+@all')
+    await expect.poll(() => statusOf(server, '/readyz')).toBe(200)
+    await meet(server, await start({}, { redis: redis.url }))
+  })
+
+  test('N14: a refusal that begins later fails readiness, and an outage does not', async () => {
+    const redis = await startRedis()
+    const events: string[] = []
+    const server = await start({}, { redis: redis.url, log: (event) => void events.push(event) })
+    await redis.stop()
+    await expect.poll(() => events).toContain('redis')
+    expect(await statusOf(server, '/readyz')).toBe(200)
+    const again = await startRedis(redis.port, ['--requirepass', 'secret'])
+    ended.push(() => again.stop())
+    await expect.poll(() => statusOf(server, '/readyz')).toBe(503)
+  })
+})
+
+describe.runIf(hasRedis)('a Redis that is unusable at startup', () => {
+  test('the message names a wrong password as the cause, without printing it', async () => {
+    const { url } = await ownRedis('--requirepass', 'secret')
+    const error = await start({}, { redis: url.replace('//', '//:hunter2@') }).catch(String)
+    expect(error).toMatch(/refuses the user name or password in REDIS_URL \(WRONGPASS/)
+    expect(error).not.toContain('hunter2')
+    await expect(start({}, { redis: url })).rejects.toThrow(/refuses the user name or password/)
+  })
+
+  test('the message names a database that does not exist, and a closed port', async () => {
+    await expect(start({}, { redis: `${(await ownRedis()).url}/99` })).rejects.toThrow(/refuses the connection \(ERR DB index/)
+    await expect(start({}, { redis: `redis://localhost:${await freePort()}` })).rejects.toThrow(/does not answer \(connect ECONNREFUSED/)
+  })
+
+  test('cluster mode is refused, because Keep and Stop need two keys in one script', async () => {
+    const { url } = await ownRedis('--cluster-enabled', 'yes', '--cluster-port', String(await freePort()), '--dir', temporaryFolder())
+    await expect(start({}, { redis: url })).rejects.toThrow('runs in cluster mode')
+  })
+
+  test('a self-signed certificate is named as the cause, and accepted without verification', async () => {
+    const { cert, key } = await ownCertificate(null, ['localhost'])
+    const [pem, port] = [join(temporaryFolder(), 'redis.pem'), await freePort()]
+    writeFileSync(pem, `${cert}\n${key}`)
+    await ownRedis('--tls-port', String(port), '--tls-cert-file', pem, '--tls-key-file', pem, '--tls-auth-clients', 'no')
+    const redis = `rediss://127.0.0.1:${port}`
+    await expect(start({}, { redis })).rejects.toThrow(/certificate that is not trusted \(self-signed certificate\)/)
+    expect(await statusOf(await start({}, { redis, redisTlsVerify: false }), '/readyz')).toBe(200)
+  })
+})
+
+test('a rediss:// connection sends the host name, by which hosted services route it', async () => {
+  const names: string[] = []
+  const service = createTlsServer({
+    SNICallback(name, done) {
+      names.push(name)
+      done(new Error('unknown tenant'))
+    },
+  }).listen(0, 'localhost')
+  ended.push(() => service.close())
+  await once(service, 'listening')
+  await expect(start({}, { redis: `rediss://localhost:${(service.address() as AddressInfo).port}` })).rejects.toThrow('Redis at localhost')
+  expect(names).toContain('localhost')
+})
