@@ -28,7 +28,7 @@ function folderOfLibrary(): string {
 export function warnOfNoServer(folder: string): void {
   // oxlint-disable-next-line no-console -- the app itself has no place for this
   console.warn(
-    `Flotilla: no signaling server answers at ${folder}, so other browsers cannot be found. Start one with "npx flotilla", or call ` +
+    `Flotilla: no signaling server answers at ${folder}, so other browsers cannot be found. Start one with "npx --no -- flotilla", or call ` +
       'attachSignaling(httpServer) from "flotilla/server". Another address is given by `server`.',
   )
 }

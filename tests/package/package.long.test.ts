@@ -88,7 +88,7 @@ test("TypeScript infers a room's types from its options, and rejects five wrong 
 
 test('the flotilla command prints its version through npx, and its help', async () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
-  const npx = await run('npx', ['--offline', 'flotilla', '--version'], { cwd: folder, shell })
+  const npx = await run('npx', ['--offline', '--no', '--', 'flotilla', '--version'], { cwd: folder, shell })
   expect(npx.stdout).toBe(`${version}\n`)
   const help = await run(process.execPath, [join(modules, '.bin/flotilla'), '--help'])
   expect(help.stdout).toContain('--port')
