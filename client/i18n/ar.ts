@@ -121,6 +121,9 @@ export const ar: Texts = {
     edit: 'تعديل',
     onTheListAlready: 'موجود في القائمة',
     doneAlready: 'تم بالفعل',
+    willBeUnticked: 'منجز بالفعل، وستُزال علامته',
+    addAnyway: 'إضافة على أي حال',
+    textNotCopied: 'تعذّر نسخ النص',
     openLink: 'فتح الرابط',
     done: 'تم',
     notDone: 'لم يتم',
@@ -539,6 +542,17 @@ export const ar: Texts = {
     redone: 'تمت الإعادة',
     'nothing-to-undo': 'لا شيء للتراجع عنه',
     'nothing-to-redo': 'لا شيء لإعادته',
+    untickedNamed: (texts) => `تمت إزالة علامة ${texts}`,
+    skipped: (what) => `تم تخطي ما هو موجود في القائمة: ${what}`,
+    repeated: (what) => `في القائمة الآن أكثر من مرة: ${what}`,
+    unchanged: (text, who, did, stays) =>
+      `${stays ? 'بقي' : 'تم تخطي'} «${text}» بسبب ${DID[did]} ${who === null ? 'من جانبك' : `بواسطة ${who}`}`,
+    moreUnchanged: (n) => `تم أيضًا تخطي ${ofItems(n)}`,
+    hadNoEffect: 'لم يكن لهذا التغيير أي أثر',
+    'not-undone': 'تعذّر التراجع',
+    'not-redone': 'تعذّرت الإعادة',
+    'not-deleted': 'لم يُحذف شيء',
+    'not-unticked': 'لم تُزل أي علامة',
   },
 
   deeds: {

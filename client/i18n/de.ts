@@ -104,6 +104,9 @@ export const de: Texts = {
     edit: 'Bearbeiten',
     onTheListAlready: 'schon auf der Liste',
     doneAlready: 'schon erledigt',
+    willBeUnticked: 'schon erledigt, Haken wird entfernt',
+    addAnyway: 'Trotzdem hinzufügen',
+    textNotCopied: 'Der Text konnte nicht kopiert werden',
     openLink: 'Link öffnen',
     done: 'Erledigt',
     notDone: 'Nicht erledigt',
@@ -549,6 +552,17 @@ export const de: Texts = {
     redone: 'Wiederholt',
     'nothing-to-undo': 'Nichts rückgängig zu machen',
     'nothing-to-redo': 'Nichts zu wiederholen',
+    untickedNamed: (texts) => `Haken von ${texts} entfernt`,
+    skipped: (what) => `${what} übersprungen: schon auf der Liste`,
+    repeated: (what) => `Jetzt mehrfach auf der Liste: ${what}`,
+    unchanged: (text, who, did, stays) =>
+      `„${text}“ ${stays ? 'bleibt' : 'wurde übersprungen'}, weil ${who ?? 'du'} den Eintrag ${DID[did]} ${who === null ? 'hast' : 'hat'}`,
+    moreUnchanged: (n) => `Außerdem ${items(n)} übersprungen`,
+    hadNoEffect: 'Diese Änderung hatte keine Wirkung',
+    'not-undone': 'Rückgängig machen nicht möglich',
+    'not-redone': 'Wiederholen nicht möglich',
+    'not-deleted': 'Nichts gelöscht',
+    'not-unticked': 'Kein Haken entfernt',
   },
 
   deeds: {

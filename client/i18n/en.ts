@@ -106,6 +106,9 @@ export const en = {
     edit: 'Edit',
     onTheListAlready: 'already on the list',
     doneAlready: 'already done',
+    willBeUnticked: 'already done, will be unticked',
+    addAnyway: 'Add anyway',
+    textNotCopied: 'Could not copy the text',
     openLink: 'Open link',
     done: 'Done',
     notDone: 'Not done',
@@ -582,6 +585,19 @@ export const en = {
     redone: 'Redone',
     'nothing-to-undo': 'Nothing to undo',
     'nothing-to-redo': 'Nothing to redo',
+    untickedNamed: (texts: string) => `Unticked ${texts}`,
+    /** `what`: quoted texts, or a count of items. */
+    skipped: (what: string) => `Skipped ${what}: already on the list`,
+    repeated: (what: string) => `Now on the list more than once: ${what}`,
+    /** Why an action did not apply to an item. A null `who` is the current user. `stays`: the action would have removed the item. */
+    unchanged: (text: string, who: string | null, did: Verb, stays: boolean) =>
+      `“${text}” ${stays ? 'stays' : 'was skipped'}, because ${who ?? 'you'} ${did === 'finished' ? 'ticked' : did === 'reopened' ? 'unticked' : VERBS[did]} it`,
+    moreUnchanged: (items: number) => `Skipped ${plural(items, 'more item')}`,
+    hadNoEffect: 'That change had no effect',
+    'not-undone': 'Could not undo',
+    'not-redone': 'Could not redo',
+    'not-deleted': 'Nothing deleted',
+    'not-unticked': 'Nothing unticked',
   },
 
   /** Descriptions of history events. */

@@ -102,6 +102,9 @@ export const es: Texts = {
     edit: 'Editar',
     onTheListAlready: 'ya está en la lista',
     doneAlready: 'ya está hecho',
+    willBeUnticked: 'ya está hecho, se desmarcará',
+    addAnyway: 'Añadir de todos modos',
+    textNotCopied: 'No se ha podido copiar el texto',
     openLink: 'Abrir enlace',
     done: 'Hecho',
     notDone: 'Sin hacer',
@@ -544,6 +547,17 @@ export const es: Texts = {
     redone: 'Rehecho',
     'nothing-to-undo': 'Nada que deshacer',
     'nothing-to-redo': 'Nada que rehacer',
+    untickedNamed: (texts) => `Se ha desmarcado ${texts}`,
+    skipped: (what) => `Se ha omitido lo que ya está en la lista: ${what}`,
+    repeated: (what) => `Ahora más de una vez en la lista: ${what}`,
+    unchanged: (text, who, did, stays) =>
+      `«${text}» ${stays ? 'se queda' : 'se ha omitido'} porque ${who === null ? 'lo has' : `${who} lo ha`} ${DID[did]}`,
+    moreUnchanged: (n) => `${items(n)} más sin cambios`,
+    hadNoEffect: 'Ese cambio no tuvo efecto',
+    'not-undone': 'No se ha podido deshacer',
+    'not-redone': 'No se ha podido rehacer',
+    'not-deleted': 'No se ha eliminado nada',
+    'not-unticked': 'No se ha desmarcado nada',
   },
 
   deeds: {

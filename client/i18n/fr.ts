@@ -103,6 +103,9 @@ export const fr: Texts = {
     edit: 'Modifier',
     onTheListAlready: 'déjà dans la liste',
     doneAlready: 'déjà fait',
+    willBeUnticked: 'déjà fait, sera décoché',
+    addAnyway: 'Ajouter quand même',
+    textNotCopied: 'Impossible de copier le texte',
     openLink: 'Ouvrir le lien',
     done: 'Fait',
     notDone: 'Pas fait',
@@ -551,6 +554,17 @@ export const fr: Texts = {
     redone: 'Rétabli',
     'nothing-to-undo': 'Rien à annuler',
     'nothing-to-redo': 'Rien à rétablir',
+    untickedNamed: (texts) => `Coche retirée : ${texts}`,
+    skipped: (what) => `Déjà dans la liste, donc sans ajout : ${what}`,
+    repeated: (what) => `Désormais plusieurs fois dans la liste : ${what}`,
+    unchanged: (text, who, did, stays) =>
+      `« ${text} » ${stays ? 'reste' : 'a été ignoré'}, car ${who === null ? 'vous l’avez' : `${who} l’a`} ${DID[did]}`,
+    moreUnchanged: (n) => `${items(n)} de plus sans changement`,
+    hadNoEffect: 'Cette modification n’a eu aucun effet',
+    'not-undone': 'Impossible d’annuler',
+    'not-redone': 'Impossible de rétablir',
+    'not-deleted': 'Rien n’a été supprimé',
+    'not-unticked': 'Rien n’a été décoché',
   },
 
   deeds: {

@@ -95,6 +95,9 @@ export const ja: Texts = {
     edit: '編集',
     onTheListAlready: 'すでにリストにあります',
     doneAlready: '完了済みです',
+    willBeUnticked: '完了済みです。チェックを外します',
+    addAnyway: 'それでも追加',
+    textNotCopied: 'テキストをコピーできませんでした',
     openLink: 'リンクを開く',
     done: '完了',
     notDone: '未完了',
@@ -516,6 +519,17 @@ export const ja: Texts = {
     redone: 'やり直しました',
     'nothing-to-undo': '元に戻す操作はありません',
     'nothing-to-redo': 'やり直す操作はありません',
+    untickedNamed: (texts) => `${texts}のチェックを外しました`,
+    skipped: (what) => `${what}はすでにリストにあるため、スキップしました`,
+    repeated: (what) => `${what}がリスト内で重複しています`,
+    unchanged: (text, who, did, stays) =>
+      `「${text}」は${who ?? 'あなた'}が${DID[did]}したため、${stays ? '残しました' : 'スキップしました'}`,
+    moreUnchanged: (n) => `ほか${number(n)}件をスキップしました`,
+    hadNoEffect: 'その変更は反映されていません',
+    'not-undone': '元に戻せませんでした',
+    'not-redone': 'やり直せませんでした',
+    'not-deleted': '何も削除しませんでした',
+    'not-unticked': 'チェックを外した項目はありません',
   },
 
   deeds: {
