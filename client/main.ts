@@ -32,6 +32,7 @@ const browser = openBrowser()
 const parts: LazyParts = {
   sheets: async () => (await import('./ui/list/ListSheets.svelte')).default,
   share: async () => (await import('./ui/list/ShareSheet.svelte')).default,
+  forget: async () => (await import('./ui/list/ForgetSheet.svelte')).default,
   bringIn: async () => (await import('./ui/import/ImportSheet.svelte')).default,
   history: async () => (await import('./ui/list/HistorySheet.svelte')).default,
   save: async () => (await import('./ui/list/SaveSheet.svelte')).default,
@@ -61,6 +62,7 @@ async function loadLists(): Promise<Lists> {
 function prefetchParts(): void {
   const lazyParts = [
     parts.sheets,
+    parts.forget,
     parts.bringIn,
     parts.history,
     parts.language,

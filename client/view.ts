@@ -20,6 +20,8 @@ export interface FrontScreen {
   readonly lists: readonly ListSummary[] | null
   /** Why the last `create` or `open` failed. Null after the next one. */
   readonly problem: FrontProblem | null
+  /** True while `forget` waits for the server to delete its copy. */
+  readonly isDeleting?: boolean
   /** Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read. */
   readonly copyOf: (list: ListId) => Promise<ListCopy | null>
 }
@@ -27,9 +29,10 @@ export interface FrontScreen {
 /**
  * `not-a-link`: the pasted text or the URL is not a share link. `half-a-link`: the link is truncated. `guest`: this tab may not store
  * anything, so it cannot create a list. `no-room`: the list could not be stored. `no-storage`: the browser's database does not respond.
- * `not-loaded`: the code for lists could not be loaded.
+ * `not-loaded`: the code for lists could not be loaded. `not-deleted`: the server did not confirm that it deleted its copy, so the list
+ * was not forgotten.
  */
-export type FrontProblem = 'not-a-link' | 'half-a-link' | 'guest' | 'no-room' | 'no-storage' | 'not-loaded'
+export type FrontProblem = 'not-a-link' | 'half-a-link' | 'guest' | 'no-room' | 'no-storage' | 'not-loaded' | 'not-deleted'
 
 /** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
@@ -223,8 +226,11 @@ export type Action =
   | { readonly do: 'create-all'; readonly lists: readonly ListCopy[] }
   /** Navigates to the list in the pasted text `link`, or sets `problem`. With `toRename`, the list opens with its name being edited. */
   | { readonly do: 'open'; readonly link: string; readonly toRename?: true }
-  /** Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front page. */
-  | { readonly do: 'forget'; readonly list: ListId | null }
+  /**
+   * Deletes this browser's copy of a list, after the user has confirmed. From a list's page, it navigates to the front page. With
+   * `fromServer`, the server's copy is deleted first, and this browser's stays if that fails.
+   */
+  | { readonly do: 'forget'; readonly list: ListId | null; readonly fromServer?: boolean }
   // On a list.
   | Add
   /**
@@ -375,9 +381,9 @@ export type RecoveryNotice =
 export interface ServerCopy {
   /**
    * `lost`: the server does not keep the list, which still needs a keeper's vote. `stuck`: the server keeps it, but there is no majority.
-   * `away`: the server keeps it, but the keeper is not connected.
+   * `away`: the server keeps it, but the keeper is not connected. `unreachable`: the server cannot be asked, and is not known to keep it.
    */
-  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
+  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
   readonly problem: 'full' | 'failed' | 'notDeleted' | null
   /** This page cannot ask the server to stop. */
   readonly isReadOnly?: true
@@ -418,6 +424,8 @@ export interface Person {
   readonly id: PersonId
   readonly name: string
   readonly flag: Flag
+  /** Set for a keeper, whose `name` is a host name. */
+  readonly isServer?: true
 }
 
 /** The holder of a taken item. */
@@ -515,6 +523,8 @@ export interface Elsewhere {
   readonly others: readonly Person[]
   /** True if it is known that no other browser ever had the list. */
   readonly onlyHere: boolean
+  /** `present`: the server kept the list when this browser last heard from it. `former`: a keeper has had it. Absent if none has. */
+  readonly serverCopy?: 'present' | 'former' | undefined
 }
 
 export interface SummaryBoat {

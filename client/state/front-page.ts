@@ -4,7 +4,7 @@ import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { Lists } from './list-api.ts'
-import { peopleElsewhere } from './people.ts'
+import { People } from './people.ts'
 import { flagOf } from '../flags.ts'
 import type { FrontProblem, FrontScreen, ListSummary, Person } from '../view.ts'
 import { displayName } from '../i18n/default-names.ts'
@@ -19,7 +19,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   const { registry, locks } = browser
   const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
   return Promise.all(
-    lists.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members }): Promise<ListSummary> => {
+    lists.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
       const nodes = nodesInState(['usable'], await registry.nodes(room)).filter(({ node }) => held.has(nodeLock(node)))
       const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
       return {
@@ -30,8 +30,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         pending,
         agreedAt,
         boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
-        others: peopleElsewhere(members ?? [], me),
-        onlyHere: onlyHere ?? false,
+        ...new People({ members, onlyHere }).elsewhere(me, isKept),
         latest: null,
       }
     }),

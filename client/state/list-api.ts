@@ -5,7 +5,7 @@
 import { forgetList } from '../tab/delete-list.ts'
 import { createList } from '../tab/create-list.ts'
 import { retireStored } from '../tab/reset-list.ts'
-import { leaveClosedList, leaveList } from '../tab/leave-list.ts'
+import { leaveAfterStop, leaveClosedList, leaveList } from '../tab/leave-list.ts'
 import { ListState } from './list-state.ts'
 import { dispatchListAction } from './list-actions.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
@@ -22,6 +22,7 @@ export const lists = {
   retireStored,
   leaveList,
   leaveClosedList,
+  leaveAfterStop,
   forgetList,
   storedCopy,
 }

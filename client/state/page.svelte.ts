@@ -1,5 +1,6 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
+import type { ListRecord } from '../../shared/supervisor/ports.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
@@ -48,7 +49,7 @@ export class Page {
   /** The timer that polls for view changes caused only by the passing of time. */
   #nextPoll: { readonly timer: ReturnType<typeof setTimeout>; readonly isRare: boolean } | null = null
   /** Lists that are being deleted from this browser. They are hidden while the other tabs take over. */
-  readonly #forgetting = new Set<string>()
+  readonly #forgetting = new Map<string, { readonly fromServer: boolean }>()
 
   /** `beforeListCloses` is the last chance to submit edits to the open list. */
   constructor(browser: Browser, load: () => Promise<Lists>, beforeListCloses: () => void = () => {}) {
@@ -114,7 +115,7 @@ export class Page {
       case 'open':
         return this.#openLink(action.link, action.toRename === true)
       case 'forget':
-        return this.#run(this.#forget(action.list))
+        return this.#run(this.#forget(action.list, action.fromServer === true))
       case 'panel':
         return this.#setPanel(!action.open ? 'list' : action.whole === true ? 'lab' : 'cluster')
       case 'reload':
@@ -229,7 +230,15 @@ export class Page {
     const me = personOf(await this.#browser.registry.person())
     const lists = await summaries(this.#browser, me)
     const copyOf = async (list: string): Promise<ListCopy | null> => (await this.#lists()).storedCopy(this.#browser, list)
-    this.#front = { at: 'front', me, lists: lists.filter(({ id }) => !this.#forgetting.has(id)), problem: this.#problem, copyOf }
+    const isDeleting = [...this.#forgetting.values()].some(({ fromServer }) => fromServer)
+    this.#front = {
+      at: 'front',
+      me,
+      lists: lists.filter(({ id }) => !this.#forgetting.has(id)),
+      problem: this.#problem,
+      isDeleting,
+      copyOf,
+    }
     this.#renderScheduler.requestRender()
   }
 
@@ -261,31 +270,43 @@ export class Page {
     else this.#run(this.#showFront())
   }
 
-  async #forget(list: string | null): Promise<void> {
+  async #forget(list: string | null, fromServer: boolean): Promise<void> {
     const room = list ?? this.#list?.open.room ?? null
     if (room === null) return
     await this.#closed
     const record = (await this.#browser.registry.lists()).find((known) => known.room === room)
     const open = this.#list?.open.room === room ? this.#list.open : null
     if (open !== null) {
-      this.#recordWriter?.cancel()
+      // The entry stays if the server's copy cannot be deleted, so it must be up to date.
+      if (fromServer) void this.#recordWriter?.write()
+      else this.#recordWriter?.cancel()
       this.#detachList()
       this.#secret = null
       history.replaceState(null, '', location.pathname)
     }
-    this.#forgetting.add(room)
+    this.#problem = null
+    this.#forgetting.set(room, { fromServer })
     await this.#showFront()
-    const { forgetList, leaveClosedList, leaveList } = await this.#lists()
     try {
-      if (record?.onlyHere === true) open?.leave()
-      else if (open !== null) await leaveList(this.#browser, open)
-      else if (record !== undefined) await leaveClosedList(this.#browser, record)
-      await forgetList(this.#browser, room)
+      if (await this.#leave(open, record, fromServer)) {
+        await (await this.#lists()).forgetList(this.#browser, room)
+        forgetKey(room)
+      } else this.#problem = 'not-deleted'
     } finally {
       this.#forgetting.delete(room)
     }
-    forgetKey(room)
     await this.#showFront()
+  }
+
+  /** Leaves a list before it is deleted here. Resolves to false if the server's copy should have been deleted and was not. */
+  async #leave(open: OpenList | null, record: ListRecord | undefined, fromServer: boolean): Promise<boolean> {
+    const { leaveAfterStop, leaveClosedList, leaveList } = await this.#lists()
+    const secret = (open ?? record)?.secret
+    if (fromServer && secret !== undefined) return leaveAfterStop(this.#browser, secret, open)
+    if (record?.onlyHere === true) open?.leave()
+    else if (open !== null) await leaveList(this.#browser, open)
+    else if (record !== undefined) await leaveClosedList(this.#browser, record)
+    return true
   }
 
   async #freshCopy(): Promise<void> {

@@ -4,7 +4,7 @@ import { LIMITS } from '../../shared/limits.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { KnownMember, ListRecord, Person as Known } from '../../shared/supervisor/ports.ts'
 import { flagOf, flagsOf, HUES, PATTERNS } from '../flags.ts'
-import type { Flag, Person } from '../view.ts'
+import type { Elsewhere, Flag, Person } from '../view.ts'
 import { displayName } from '../i18n/default-names.ts'
 import { Boats } from './tab-badges.ts'
 
@@ -115,9 +115,17 @@ export class People {
     return this.person(this.#members.get(node)?.person ?? { id: node, name: '' })
   }
 
-  /** Other people who have or had a copy, as far as this browser knows. */
+  /** Other people who have or had a copy, as far as this browser knows. Keepers are left out. */
   others(me: Pick<Known, 'id'>): readonly Person[] {
-    return peopleOf(this.members, me).map((known) => this.person(known))
+    const browsers = this.members.filter(({ device }) => device !== 'server')
+    return peopleOf(browsers, me).map((known) => this.person(known))
+  }
+
+  /** Who else has the list. If `isKept` is unknown, as in records of older builds, a keeper among the members counts as present. */
+  elsewhere(me: Pick<Known, 'id'>, isKept: boolean | undefined): Elsewhere {
+    const hadKeeper = this.#keepers.size > 0
+    const serverCopy = (isKept ?? hadKeeper) ? 'present' : hadKeeper ? 'former' : undefined
+    return { others: this.others(me), onlyHere: this.#isOnlyHere && serverCopy === undefined, serverCopy }
   }
 
   /** Other people with a copy who were last connected days ago. What they changed since then is only in their browsers. */
@@ -127,6 +135,11 @@ export class People {
       const since = wall - lastSeen(id)
       return since >= DAY_MS && since < MONTH_MS
     })
+  }
+
+  /** The person ids of the keepers among the known members. */
+  get #keepers(): ReadonlySet<string> {
+    return new Set([...this.#members.values()].flatMap(({ device, person }) => (device === 'server' ? person.id : [])))
   }
 
   #recordMembers(nodes: readonly string[], seen: Pick<KnownMember, 'person' | 'device' | 'at'>): void {
@@ -157,13 +170,13 @@ export class People {
     }
     const provisional = [...present, ...idsOf([...this.#members.keys()])].filter((id) => !this.#flags.has(id))
     const flags = provisional.length === 0 ? this.#flags : new Map([...flagsOf(provisional, taken()), ...this.#flags])
-    this.#people = new Map([...flags].map(([id, flag]) => [id, { id, flag, name: displayName(this.#known.get(id)?.name ?? '', flag) }]))
+    const keepers = this.#keepers
+    const personOf = (id: string, flag: Flag): Person => {
+      const name = displayName(this.#known.get(id)?.name ?? '', flag)
+      return keepers.has(id) ? { id, flag, name, isServer: true } : { id, flag, name }
+    }
+    this.#people = new Map([...flags].map(([id, flag]) => [id, personOf(id, flag)]))
   }
-}
-
-/** The other people of a stored list, with the names and flags that the list's own page gives them. */
-export function peopleElsewhere(members: readonly KnownMember[], me: { readonly id: string }): readonly Person[] {
-  return new People({ members }).others(me)
 }
 
 /** The people behind these nodes, each once, without the user. */

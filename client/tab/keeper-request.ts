@@ -6,7 +6,7 @@ import { isRemoteKeeper } from '../../shared/mesh/tab-id.ts'
 
 /** Mirrors `ServerCopy` in client/view.ts. */
 interface ServerCopy {
-  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going'
+  readonly is: 'off' | 'lost' | 'coming' | 'on' | 'stuck' | 'away' | 'going' | 'unreachable'
   readonly problem: 'full' | 'failed' | 'notDeleted' | null
   readonly isReadOnly?: true
 }
@@ -36,6 +36,8 @@ export class KeeperControl {
   #keepers: readonly ClusterTab[] = []
   #wanted: boolean | null = null
   #problem: ServerCopy['problem'] = null
+  /** Whether the server kept the list when it was last connected. Undefined if unknown. The owner sets the stored value at the start. */
+  isKept: boolean | undefined
 
   constructor(options: KeeperControlOptions) {
     this.#options = options
@@ -46,18 +48,35 @@ export class KeeperControl {
    * because the server keeps no lists or the secret would cross the network unencrypted.
    */
   update(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
+    const copy = this.#status(tabs, hasList)
+    if (copy === null) this.isKept ??= false
+    else if (copy.is === 'off' || copy.is === 'lost') this.isKept = copy.problem === 'notDeleted'
+    else if (copy.is !== 'going' && copy.is !== 'unreachable') this.isKept = true
+    return copy
+  }
+
+  #status(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy | null {
     // Keep and Stop do not concern a keeper on another computer.
     this.#keepers = tabs.filter(({ id, device }) => device === 'server' && !isRemoteKeeper(id))
     const isHere = this.#keepers.some(({ reach }) => reach === 'up')
     this.#hasSeenKeeper ||= isHere
+    if (this.#options.client.status.signaling === 'down' && !isHere)
+      return { is: this.isKept === true ? 'away' : 'unreachable', problem: this.#problem, isReadOnly: true }
     if (this.#options.server.keepStatus.keeps === undefined || !isSecureContext)
       return isHere ? { is: this.#withKeeper(tabs, hasList), problem: null, isReadOnly: true } : null
     if (this.#wanted !== null) return { is: this.#wanted ? 'coming' : 'going', problem: null, isReadOnly: true }
     return { is: isHere ? this.#withKeeper(tabs, hasList) : this.#withoutKeeper(hasList), problem: this.#problem }
   }
 
-  async request(on: boolean): Promise<void> {
-    if (this.#wanted !== null) return
+  /** True if a Keep or Stop can be sent now. */
+  get canRequest(): boolean {
+    const { server, client } = this.#options
+    return isSecureContext && client.status.signaling === 'up' && server.keepStatus.keeps !== undefined && this.#wanted === null
+  }
+
+  /** Sends a Keep or a Stop. Resolves to whether the server confirmed it. */
+  async request(on: boolean): Promise<boolean> {
+    if (this.#wanted !== null) return false
     const { client, requests, changed } = this.#options
     this.#wanted = on
     changed()
@@ -69,6 +88,7 @@ export class KeeperControl {
     const isFull = refusal === 'too-many-lists' || refusal === 'too-many-new-lists'
     this.#problem = refusal === null ? null : !on ? 'notDeleted' : isFull ? 'full' : 'failed'
     changed()
+    return refusal === null
   }
 
   #withKeeper(tabs: readonly ClusterTab[], hasList: boolean): ServerCopy['is'] {

@@ -16,7 +16,24 @@ const SEEK_MS = 4_000
 const TAKE_OVER_MS = 15_000
 /** How long to wait for the reconciliation of what this browser agreed in a previous cluster. */
 const RECONCILE_MS = 60_000
+/** How long to wait for a connection to the server that should delete its copy. */
+const CONNECT_MS = 10_000
 const POLL_MS = 100
+
+/**
+ * Sends a Stop, and then leaves the list, which it opens first if `open` is null. Resolves to false if the server did not confirm the Stop.
+ * The list is then closed without a hand-over, because this browser must keep its copy.
+ */
+export async function leaveAfterStop(browser: Browser, secret: string, open: OpenList | null): Promise<boolean> {
+  const { clock } = browser
+  const list = open ?? (await openList(browser, secret, () => {}, {}))
+  const deadline = clock.now() + CONNECT_MS
+  await until(clock, () => list.onServer.canRequest || clock.now() >= deadline)
+  const isStopped = list.onServer.canRequest && (await list.onServer.request(false))
+  if (isStopped) await leaveList(browser, list)
+  else list.leave()
+  return isStopped
+}
 
 /** Opens a closed list only to leave it. Does nothing if another tab of this browser has it open. */
 export async function leaveClosedList(browser: Browser, { room, secret }: Pick<ListRecord, 'room' | 'secret'>): Promise<void> {
@@ -35,8 +52,12 @@ export async function leaveList({ clock }: { readonly clock: Clock }, open: Pick
     if (areCopiesIn && canSpare(status)) return true
     return waited >= (areCopiesIn || status.leader === null ? TAKE_OVER_MS : RECONCILE_MS)
   }
-  while (!isOver()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  await until(clock, isOver)
   open.leave()
+}
+
+async function until(clock: Clock, holds: () => boolean): Promise<void> {
+  while (!holds()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
 }
 
 /** True if this tab has no pending commands and a majority of the other voters is connected and, if this tab leads, fully replicated. */

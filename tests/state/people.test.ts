@@ -1,6 +1,6 @@
 /** People: the persons behind tabs, nodes and sessions, and their flags. */
 import { describe, expect, test } from 'vitest'
-import { People, peopleElsewhere } from '../../client/state/people.ts'
+import { People } from '../../client/state/people.ts'
 import { flagOf } from '../../client/flags.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { ownerFor, sessionName } from '../../shared/replica/session-name.ts'
@@ -18,7 +18,7 @@ test('absent people without names get distinct flag names, even if they prefer t
   const members = alike.map((id) => ({ node: id, person: { id, name: '' }, device: null, at: 0 }))
   const names = new People({ members }).others(BEN).map(({ name }) => name)
   expect(new Set(names).size).toBe(3)
-  expect(peopleElsewhere(members, BEN).map(({ name }) => name)).toEqual(names)
+  expect(new People({ members }).elsewhere(BEN, false).others.map(({ name }) => name)).toEqual(names)
 })
 
 test('missed lists people who were last connected between a day and a month ago', () => {
@@ -155,5 +155,27 @@ describe('flags', () => {
       expect(after).toEqual(before)
       see(all)
     }
+  })
+})
+
+describe('a keeper among the members', () => {
+  const HOST = { id: '5e000000000000000000000000000003', name: 'lists.example.org' }
+  const members = [
+    { node: 'keeper', person: HOST, device: 'server', at: 0 },
+    { node: 'phone', person: BEN, device: 'phone', at: 0 },
+  ] as const
+
+  test('a keeper is marked as a server, and is neither another person nor a missed one', () => {
+    const people = new People({ members })
+    expect(people.ofNode('keeper').isServer).toBe(true)
+    expect(people.others(CHI).map(({ name }) => name)).toEqual(['Ben'])
+    expect(people.missed(CHI, 2 * 86_400_000).map(({ name }) => name)).toEqual(['Ben'])
+  })
+
+  test("the server's copy is present until the server reports otherwise, also in a record of an older build", () => {
+    const copies = [true, undefined, false].map((isKept) => new People({ members }).elsewhere(CHI, isKept).serverCopy)
+    expect(copies).toEqual(['present', 'present', 'former'])
+    expect(new People({ onlyHere: true }).elsewhere(CHI, false)).toEqual({ others: [], onlyHere: true })
+    expect(new People({ onlyHere: true }).elsewhere(CHI, true)).toEqual({ others: [], onlyHere: false, serverCopy: 'present' })
   })
 })

@@ -83,3 +83,13 @@ test('K10: a page on plain http offers no Stop, which would send the secret unen
   vi.stubGlobal('isSecureContext', false)
   expect(pageWith({ keeps: true }).copy.update([phone, keeper], true)).toEqual({ is: 'on', problem: null, isReadOnly: true })
 })
+
+test('K10: while the server is unreachable, neither Keep nor Stop is offered, and a kept list is still shown as kept', () => {
+  for (const keeps of [true, false]) {
+    const { status, copy } = pageWith({ keeps, decidedAt: 1 })
+    copy.update([phone], true)
+    status.signaling = 'down'
+    expect(copy.update([phone], true)).toEqual({ is: keeps ? 'away' : 'unreachable', problem: null, isReadOnly: true })
+    expect([copy.isKept, copy.canRequest]).toEqual([keeps, false])
+  }
+})

@@ -3,7 +3,7 @@ import type { ItemEvent, ClusterView, ActivityEntry, Notice, Person, Tab } from 
 import { topNotice } from '../../client/ui/list/notices.ts'
 import { describeActivity } from '../../client/ui/list/announcements.svelte.ts'
 import * as cluster from '../../client/ui/messages/cluster.ts'
-import * as front from '../../client/ui/messages/front.ts'
+import { forgetWarning } from '../../client/ui/messages/forget.ts'
 import * as general from '../../client/ui/messages/general.ts'
 import * as goingOn from '../../client/ui/messages/recovery.ts'
 import { historyEventText } from '../../client/ui/messages/history.ts'
@@ -19,7 +19,7 @@ const read =
     withoutIsolates(words(...given))
 const { clusterStatusText: statusParts, tabStatusText: standingOf } = cluster
 const { count, when } = general
-const [leadershipText, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(front.forgetWarning)]
+const [leadershipText, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(forgetWarning)]
 const [named, refusalWords, toastWords] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
 const noticeWords = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A confirmation dialog with an explanation and two buttons. */
+  import type { Snippet } from 'svelte'
   import UserText from './UserText.svelte'
   import Sheet from './Sheet.svelte'
 
@@ -12,12 +13,15 @@
     isSafe?: boolean
     onyes: () => void
     onclose: () => void
+    /** Options below the explanation. */
+    children?: Snippet
   }
-  let { title, text, yes, no, isSafe = false, onyes, onclose }: Props = $props()
+  let { title, text, yes, no, isSafe = false, onyes, onclose, children }: Props = $props()
 </script>
 
 <Sheet {title} {onclose}>
-  <p><UserText words={text} /></p>
+  <p aria-live="polite"><UserText words={text} /></p>
+  {@render children?.()}
   <div class="acts sheet-actions">
     <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->
     <button type="button" class="button" autofocus onclick={onclose}>{no}</button>

@@ -3,6 +3,7 @@ import type { Component, Snippet } from 'svelte'
 import type { Controls } from '../list/controls.svelte.ts'
 import type {
   ClusterView,
+  Elsewhere,
   FrontScreen,
   ListSummary,
   Item,
@@ -49,9 +50,19 @@ export interface ShareProps extends Record<string, unknown> {
   readonly link: string
   /** Copies the items as text, for recipients who need no link. Absent if the items are not loaded. */
   readonly oncopy?: () => void
-  /** The keeper's status. Absent or null if the server has no keeper, or if that is unknown. */
+  readonly serverCopy: Elsewhere['serverCopy']
+  /** The keeper's status. Null if the server keeps no lists. Absent if the list is not open. */
   readonly onServer?: ServerCopy | null
   readonly onkeep?: (on: boolean) => void
+  readonly onclose: () => void
+}
+
+export interface ForgetProps extends Record<string, unknown> {
+  readonly name: string
+  readonly elsewhere: Elsewhere
+  /** How many of this browser's edits are not agreed yet. */
+  readonly pending: number
+  readonly onforget: (fromServer: boolean) => void
   readonly onclose: () => void
 }
 
@@ -111,6 +122,7 @@ export interface LazyParts {
   readonly cluster: () => Promise<Component<ClusterProps>>
   readonly sheets: () => Promise<Component<SheetsProps>>
   readonly share: () => Promise<Component<ShareProps>>
+  readonly forget: () => Promise<Component<ForgetProps>>
   readonly bringIn: () => Promise<Component<ImportProps>>
   readonly history: () => Promise<Component<HistoryProps>>
   readonly save: () => Promise<Component<SaveProps>>

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The front page: the lists stored in this browser, and a field for creating one. */
-  import AskSheet from '../components/AskSheet.svelte'
   import DropZone from '../list/DropZone.svelte'
   import FieldSheet from '../components/FieldSheet.svelte'
   import FrontEntry from './FrontEntry.svelte'
@@ -15,14 +14,16 @@
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
   import type { FrontScreen, ListSummary, Action } from '../../view.ts'
+  import { textsOf } from '../../i18n/language.svelte.ts'
   import { customName } from '../../i18n/default-names.ts'
-  import { forgetTitle, forgetWarning, PROBLEMS } from '../messages/front.ts'
+  import { problemText } from '../messages/front.ts'
   import { GENERAL, youAre } from '../messages/general.ts'
   import { EVERYTHING, IMPORT_EXPORT } from '../messages/import-export.ts'
   import { isolate } from '../messages/user-text.ts'
 
   let { screen, parts, onaction }: { screen: FrontScreen; parts: LazyParts; onaction: (action: Action) => void } = $props()
 
+  const SERVER = textsOf('server')
   const NAME_MAX = 200
   let name = $state('')
   let field = $state<HTMLInputElement | null>(null)
@@ -106,7 +107,8 @@
       <button type="submit" class="button text">{GENERAL.create}</button>
     {/if}
   </form>
-  <p class="problem" role="alert">{screen.problem === null || sheet !== null ? '' : PROBLEMS[screen.problem]}</p>
+  <p class="problem" role="alert">{screen.problem === null || sheet !== null ? '' : problemText(screen.problem)}</p>
+  {#if screen.isDeleting === true}<p class="deleting" role="status">{SERVER.going}…</p>{/if}
 
   {#if screen.lists !== null && screen.lists.length > 0}
     <h1>{GENERAL.listsHere}</h1>
@@ -145,31 +147,33 @@
   />
 {/if}
 {#if sheet?.is === 'share'}
-  <Lazy load={parts.share} props={{ name: sheet.list.name, link: sheet.list.link, onclose }} />
+  <Lazy load={parts.share} props={{ name: sheet.list.name, link: sheet.list.link, serverCopy: sheet.list.serverCopy, onclose }} />
 {:else if sheet?.is === 'save'}
   {@const { id } = sheet.list}
   <Lazy load={parts.save} props={{ read: () => screen.copyOf(id), onclose }} />
 {:else if sheet?.is === 'forget'}
   {@const { list } = sheet}
-  <AskSheet
-    title={forgetTitle(list.name)}
-    text={forgetWarning(list, list.pending)}
-    yes={GENERAL.forget}
-    no={GENERAL.keep}
-    onyes={() => {
-      const { id, link } = list
-      onclose()
-      forgetKey(keyOf(link))
-      onaction({ do: 'forget', list: id })
+  <Lazy
+    load={parts.forget}
+    props={{
+      name: list.name,
+      elsewhere: list,
+      pending: list.pending,
+      onforget: (fromServer) => {
+        const { id, link } = list
+        onclose()
+        forgetKey(keyOf(link))
+        onaction({ do: 'forget', list: id, fromServer })
+      },
+      onclose,
     }}
-    {onclose}
   />
 {:else if sheet?.is === 'link'}
   <FieldSheet
     title={GENERAL.pasteTheLink}
     label={GENERAL.pasteTheLink}
     act={GENERAL.open}
-    problem={screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? PROBLEMS[screen.problem] : null}
+    problem={screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? problemText(screen.problem) : null}
     onkeep={(link) => onaction({ do: 'open', link })}
     {onclose}
   />
@@ -269,6 +273,10 @@
   /* Keeps the whole placeholder visible on a phone with a large font size. */
   input::placeholder {
     font-size: min(1em, 8.5vw);
+  }
+  .deleting {
+    margin-bottom: var(--s4);
+    color: var(--ink-2);
   }
   .problem {
     min-height: 1.25rem;

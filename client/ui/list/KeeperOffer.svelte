@@ -13,10 +13,14 @@
   let { copy, isWaiting = false, onkeep }: Props = $props()
 
   const SERVER = textsOf('server')
+  const SERVER_COPY = textsOf('serverCopy')
   let isOff = $derived(copy.is === 'off' || copy.is === 'lost')
   let canStop = $derived(copy.isReadOnly !== true && (copy.problem === 'notDeleted' || (!isOff && copy.is !== 'going')))
   let isBusy = $derived(copy.is === 'coming' || copy.is === 'going')
-  let title = $derived(copy.is === 'off' || copy.is === 'lost' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is])
+  let title = $derived.by(() => {
+    if (copy.is === 'unreachable') return SERVER_COPY.notConnected
+    return copy.is === 'off' || copy.is === 'lost' ? SERVER.keep : copy.is === 'on' ? SERVER.keeps : SERVER[copy.is]
+  })
 </script>
 
 <div class="server">

@@ -3,6 +3,7 @@
   import AskSheet from '../components/AskSheet.svelte'
   import DeletedSheet from './DeletedSheet.svelte'
   import FieldSheet from '../components/FieldSheet.svelte'
+  import ForgetSheet from './ForgetSheet.svelte'
   import KeyboardSheet from './KeyboardSheet.svelte'
   import Lazy from '../components/Lazy.svelte'
   import type { SheetsProps } from '../components/lazy-parts.ts'
@@ -11,7 +12,6 @@
   import ShareSheet from './ShareSheet.svelte'
   import type { NewItem } from '../../view.ts'
   import { customName } from '../../i18n/default-names.ts'
-  import { forgetTitle, forgetWarning } from '../messages/front.ts'
   import { GENERAL } from '../messages/general.ts'
   import { RECOVERY, forceClusterQuestion } from '../messages/recovery.ts'
 
@@ -44,6 +44,7 @@
       controls.sheet = null
       void copyAll(view, controls)
     }}
+    serverCopy={view.elsewhere.serverCopy}
     onServer={view.onServer}
     onkeep={(on) => onaction({ do: 'keep-on-server', on })}
     {onclose}
@@ -51,15 +52,14 @@
 {:else if controls.sheet === 'keys'}
   <KeyboardSheet {onclose} />
 {:else if controls.sheet === 'forget'}
-  <AskSheet
-    title={forgetTitle(name)}
-    text={forgetWarning(view.elsewhere, items.filter(({ standing }) => standing.is === 'pending').length)}
-    yes={GENERAL.forget}
-    no={GENERAL.keep}
-    onyes={() => {
+  <ForgetSheet
+    {name}
+    elsewhere={view.elsewhere}
+    pending={items.filter(({ standing }) => standing.is === 'pending').length}
+    onforget={(fromServer) => {
       controls.sheet = null
       controls.drafts.forget()
-      onaction({ do: 'forget', list: null })
+      onaction({ do: 'forget', list: null, fromServer })
     }}
     {onclose}
   />

@@ -8,15 +8,15 @@
   import { requestPersistence } from './persistent-storage.ts'
   import { copyText } from '../browser/clipboard-and-files.ts'
   import type { ShareProps } from '../components/lazy-parts.ts'
-  import { textsOf } from '../../i18n/language.svelte.ts'
   import KeeperOffer from './KeeperOffer.svelte'
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
   import type { QrCode } from './qr-code.ts'
   import Sheet from '../components/Sheet.svelte'
   import { shareTitles, GENERAL } from '../messages/general.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
+  import { whoCanRead } from '../messages/share.ts'
 
-  let { name, link, oncopy, onServer = null, onkeep, onclose }: ShareProps = $props()
+  let { name, link, oncopy, serverCopy, onServer, onkeep, onclose }: ShareProps = $props()
 
   /** Links that work from other devices, best first. Null while loading. */
   let links = $state.raw<readonly string[] | null>(null)
@@ -40,7 +40,6 @@
     code = qrModule?.qrCode(best) ?? null
   }
 
-  const SERVER = textsOf('server')
   const COPIED_MS = 2_000
   let copied = $state<boolean | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -120,8 +119,8 @@
       >
     {/if}
   </p>
-  <p class="fine">{onServer === null || onServer.is === 'off' ? GENERAL.whoeverHasTheLink : SERVER.link}</p>
-  {#if onServer !== null && onkeep !== undefined}<KeeperOffer copy={onServer} {onkeep} />{/if}
+  <p class="fine">{whoCanRead(serverCopy, onServer)}</p>
+  {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}<KeeperOffer copy={onServer} {onkeep} />{/if}
 </Sheet>
 
 <style>

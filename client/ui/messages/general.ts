@@ -34,9 +34,9 @@ export function listNames(names: readonly string[], last: 'and' | 'or' = 'and'):
   return FORMAT.list([...new Set(names)], last)
 }
 
-/** A user's name for use in a sentence: "Ben", or "Benさん" in Japanese. */
-export function nameOf({ name }: Pick<Person, 'name'>): string {
-  return PEOPLE.called(isolate(name))
+/** A user's name for use in a sentence: "Ben", or "Benさん" in Japanese. A server gets no honorific. */
+export function nameOf({ name, isServer }: Pick<Person, 'name' | 'isServer'>): string {
+  return isServer === true ? isolate(name) : PEOPLE.called(isolate(name))
 }
 
 /** The user's name, or the text "Somebody" for an unknown user. */

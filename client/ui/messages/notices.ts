@@ -23,9 +23,10 @@ const NOTICES: NoticeFormatters = {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)
     if (!areKnown) return [TEXTS.waitingForMore(missing), sentences(whereEditsAre(kept === null), TEXTS.askThem)]
     const people = tabs.map(({ person }) => person)
-    return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), kept === null ? TEXTS.held : TEXTS.keptUntil(kept)]
+    const edits = kept === null || areServers(people) ? whereEditsAre(kept === null) : TEXTS.keptUntil(kept)
+    return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), edits]
   },
-  'read-along': ({ missing, needed }) => [TEXTS.readAlong, TEXTS.toWrite(whom(missing, needed))],
+  'read-along': ({ missing, needed }) => [TEXTS.readAlong, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toWrite)(whom(missing, needed))],
   newcomer: ({ missing }) => newcomerTexts(missing),
   'go-on': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
@@ -50,6 +51,8 @@ const NOTICES: NoticeFormatters = {
     return [by === null ? youAreOnIt : TEXTS.isHereToo(nameOf(by)), calledSo]
   },
 }
+
+const areServers = (people: readonly Person[]): boolean => people.every(({ isServer }) => isServer === true)
 
 const whereEditsAre = (isOnlyHeld = false): string => (isOnlyHeld ? TEXTS.held : TEXTS.kept)
 

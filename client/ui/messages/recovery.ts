@@ -11,6 +11,7 @@ const BACK = textsOf('back')
 const OTHER_COPY = textsOf('otherCopy')
 const NOTICES = textsOf('notices')
 const PEOPLE = textsOf('people')
+const SERVER_COPY = textsOf('serverCopy')
 
 /** The most name characters that fit below the title, where a phone has two lines. */
 const NAMES_MAX = 26
@@ -91,9 +92,11 @@ export function ownCopyText(copy: OwnCopy | null, away: readonly Person[] | null
   return own === null ? newerChangesText(away) : sentences(`${own}${GENERAL.stop}`, newerChangesText(away, SHORT_NAMES_MAX))
 }
 
-/** Warns that these users, who are not online when this browser is, may have newer changes. */
+/** Warns that these users, who are not online when this browser is, may have newer changes. A server cannot be asked to open the list. */
 export function newerChangesText(away: readonly Person[], max = NAMES_MAX): string {
-  return MISSING.outOfStep(whomItWaitsFor(away, max), away.length)
+  const users = away.filter(({ isServer }) => isServer !== true)
+  if (users.length === 0 && away.length > 0) return SERVER_COPY.notConnected
+  return MISSING.outOfStep(whomItWaitsFor(users, max), users.length)
 }
 
 /** "waits for Ben", "2 wait for Ben" */

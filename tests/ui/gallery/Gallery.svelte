@@ -16,6 +16,7 @@
   // The page's lazily loaded parts. `cluster` never loads, so the cluster panel shows only its table.
   const sheets = async () => (await import('../../../client/ui/list/ListSheets.svelte')).default
   const share = async () => (await import('../../../client/ui/list/ShareSheet.svelte')).default
+  const forget = async () => (await import('../../../client/ui/list/ForgetSheet.svelte')).default
   const bringIn = async () => (await import('../../../client/ui/import/ImportSheet.svelte')).default
   const history = async () => (await import('../../../client/ui/list/HistorySheet.svelte')).default
   const language = async () => (await import('../../../client/ui/components/LanguageSheet.svelte')).default
@@ -25,6 +26,7 @@
   const parts = {
     sheets,
     share,
+    forget,
     saveAll,
     newLists,
     bringIn,
