@@ -132,7 +132,7 @@ export const de: Texts = {
     open: 'Öffnen',
     listsHere: 'Listen in diesem Browser',
     whatItIs: 'Eine Liste zum Teilen',
-    sentence: 'Kein Konto, kein Datenserver. Eine Liste lebt in den Tabs, die sie offen haben, und in den Browsern, die sie schon hatten.',
+    sentence: 'Kein Konto. Eine Liste wird in den Browsern gespeichert, die sie öffnen, und auf dem Server nur, wenn du das wählst.',
     seeHowTabsAgree: 'Sieh, wie Tabs sich einigen',
     whatPracticeShows: 'Fünf Tabs wählen einen Leader. Stoppe ihn oder trenne das Netz und sieh, was mit einer Liste passiert.',
     forYourPage: 'Für Entwickler: Beispiel-Apps',

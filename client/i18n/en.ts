@@ -134,7 +134,7 @@ export const en = {
     open: 'Open',
     listsHere: 'Lists in this browser',
     whatItIs: 'A list you share by link',
-    sentence: 'No account, no data server. A list lives in the tabs that have it open, and in the browsers that had it before.',
+    sentence: 'No account. A list is stored in the browsers that open it, and on the server only if you choose that.',
     seeHowTabsAgree: 'See how tabs agree',
     whatPracticeShows: 'Five tabs elect a leader. Stop it or split the network, and see what happens to a list.',
     forYourPage: 'For developers: example apps',

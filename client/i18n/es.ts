@@ -130,8 +130,7 @@ export const es: Texts = {
     open: 'Abrir',
     listsHere: 'Listas en este navegador',
     whatItIs: 'Una lista para compartir',
-    sentence:
-      'Sin cuenta ni servidor de datos. Una lista vive en las pestañas que la tienen abierta y en los navegadores que ya la tuvieron.',
+    sentence: 'Sin cuenta. Una lista se guarda en los navegadores que la abren, y en el servidor solo si tú lo eliges.',
     seeHowTabsAgree: 'Cómo se ponen de acuerdo las pestañas',
     whatPracticeShows: 'Cinco pestañas eligen un líder. Detenlo o divide la red y mira qué pasa con una lista.',
     forYourPage: 'Para desarrolladores: ejemplos',

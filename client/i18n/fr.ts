@@ -131,8 +131,7 @@ export const fr: Texts = {
     open: 'Ouvrir',
     listsHere: 'Listes dans ce navigateur',
     whatItIs: 'Une liste à partager',
-    sentence:
-      'Pas de compte, pas de serveur de données. Une liste vit dans les onglets où elle est ouverte, et dans les navigateurs qui l’ont déjà eue.',
+    sentence: 'Pas de compte. Une liste est stockée dans les navigateurs qui l’ouvrent, et sur le serveur seulement si vous le choisissez.',
     seeHowTabsAgree: 'Comment les onglets s’accordent',
     whatPracticeShows: 'Cinq onglets élisent un leader. Arrêtez-le ou coupez le réseau, et voyez ce que devient une liste.',
     forYourPage: 'Pour les développeurs : exemples',
