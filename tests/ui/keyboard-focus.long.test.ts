@@ -20,7 +20,7 @@ describe('buttons that disappear when pressed', { timeout: 60_000 }, () => {
     ['deleted', 'Undo', 'Add an item'],
     ['taken-now', 'Dismiss', 'Add an item'],
     ['own-tabs', 'Later', 'Island weekend'],
-    ['conflicts', 'Delete it', 'Tomatoes, the small ones'],
+    ['conflicts', 'Delete it', 'Flowers for Eva'],
     ['replaced', 'Use my version', 'Tent for six'],
   ])('in state %s, pressing “%s” by keyboard moves the focus to “%s”', async (state, pressed, next) => {
     const page = await openPage(`state=${state}`)

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The cluster panel: a table of the members with their roles, terms and log positions. */
   import { tick, untrack } from 'svelte'
+  import { rememberFocus } from '../browser/focus-recovery.ts'
   import Boat from './Boat.svelte'
   import Flag from './Flag.svelte'
   import { byNumber, hueOf } from '../../flags.ts'
@@ -29,12 +30,12 @@
 
   /** Attachment that returns focus to the previously focused element when the panel closes. */
   function manageFocus(panel: HTMLElement): () => void {
-    const opener = document.activeElement
+    const restoreFocus = rememberFocus()
     if (untrack(() => byKey)) panel.focus({ preventScroll: true })
     return () => {
       const isLost = document.activeElement === document.body || panel.contains(document.activeElement)
       // Wait for the DOM update: on a phone, the list is hidden until then.
-      if (isLost && opener instanceof HTMLElement) void tick().then(() => opener.focus({ preventScroll: true }))
+      if (isLost) void tick().then(restoreFocus)
     }
   }
 

@@ -30,10 +30,12 @@
    * A popup menu next to its opener, or at the bottom on a phone. Arrow keys navigate, Esc or an outside click closes it, and focus returns
    * to the opener.
    */
+  import { untrack } from 'svelte'
   import Icon from './Icon.svelte'
   import { arrowOf } from '../list/keys.ts'
   import { keyLabel } from '../messages/keys.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
+  import { rememberFocus } from '../browser/focus-recovery.ts'
   import { language } from '../../i18n/language.svelte.ts'
   import UserText from './UserText.svelte'
 
@@ -43,16 +45,15 @@
     isNamed?: boolean
     entries: readonly MenuEntry[]
     opener: HTMLElement
-    /** Called on close if the opener has been removed, so that the caller can move focus elsewhere. */
-    onlost?: () => void
     onclose: () => void
   }
-  let { label, isNamed = false, entries, opener, onlost, onclose }: Props = $props()
+  let { label, isNamed = false, entries, opener, onclose }: Props = $props()
 
   const id = $props.id()
   const GAP = 4
   /** The `toggle` event for closing fires asynchronously, possibly after another menu has opened. */
   let isDestroyed = false
+  const restoreFocus = rememberFocus(untrack(() => opener))
 
   function open(menu: HTMLElement): () => void {
     menu.showPopover()
@@ -100,11 +101,15 @@
   }
 
   function close(): void {
-    // Closing the menu clears `opener`.
-    const back = opener
-    if (!back.isConnected) onlost?.()
     onclose()
-    back.focus({ preventScroll: true })
+    restoreFocus()
+  }
+
+  /** An outside click closed the menu. It may have focused something else. */
+  function ontoggle({ newState, currentTarget }: ToggleEvent & { currentTarget: HTMLElement }): void {
+    if (newState !== 'closed' || isDestroyed) return
+    if (currentTarget.contains(document.activeElement)) close()
+    else onclose()
   }
 
   function choose(entry: MenuEntry | MenuChoice): void {
@@ -116,16 +121,7 @@
   }
 </script>
 
-<div
-  class="menu"
-  popover="auto"
-  role="menu"
-  tabindex="-1"
-  aria-labelledby={id}
-  {onkeydown}
-  ontoggle={(event) => event.newState === 'closed' && !isDestroyed && onclose()}
-  {@attach open}
->
+<div class="menu" popover="auto" role="menu" tabindex="-1" aria-labelledby={id} {onkeydown} {ontoggle} {@attach open}>
   <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><UserText words={label} /></span>
   {#each entries as entry, i (i)}
     {#if entry.is === 'line'}

@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte'
   import Icon from './Icon.svelte'
   import UserText from './UserText.svelte'
+  import { rememberFocus } from '../browser/focus-recovery.ts'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
@@ -21,15 +22,15 @@
   let isClosed = false
 
   function open(): () => void {
-    const opener = document.activeElement
+    const restoreFocus = rememberFocus()
     dialog.showModal()
     // With a large font size, the browser scrolls to the focused element. Show the title instead, if both fit.
     dialog.scrollTop = 0
     document.activeElement?.scrollIntoView({ block: 'nearest' })
     return () => {
       isClosed = true
-      // If the parent unmounted the dialog without closing it, the browser has not restored focus.
-      if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus({ preventScroll: true })
+      // The browser has not restored focus if the opener is gone, or if the parent unmounted the dialog without closing it.
+      if (document.activeElement === document.body) restoreFocus()
     }
   }
 

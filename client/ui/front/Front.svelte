@@ -12,6 +12,8 @@
   import PracticeLink from './PracticeLink.svelte'
   import { forgetKey, keyOf } from '../../storage/web-storage.ts'
   import { cleanLine } from '../../text/clean.ts'
+  import { isInViewport } from '../browser/focus-recovery.ts'
+  import { ScrollAnchor } from '../browser/scroll-anchor.ts'
   import { limitLength } from '../browser/limited-input.ts'
   import type { FrontScreen, ListSummary, Action } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
@@ -40,6 +42,7 @@
     | null
   >(null)
   const onclose = () => (sheet = null)
+  const scrollAnchor = new ScrollAnchor((lists) => [...lists.querySelectorAll('li')].filter(isInViewport))
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault()
@@ -112,7 +115,7 @@
 
   {#if screen.lists !== null && screen.lists.length > 0}
     <h1>{GENERAL.listsHere}</h1>
-    <ul>
+    <ul {@attach scrollAnchor.watch}>
       {#each screen.lists as list (list.id)}
         <FrontEntry {list} onmenu={(opener) => (menu = { of: list, opener })} />
       {/each}

@@ -17,7 +17,8 @@
 
 <div class="below" data-below>
   <span>{ALL_DONE.count(done)}</span>
-  {#each actions as { label, name, act } (label)}
+  <!-- Keyed by position, so that the first button keeps focus when its label changes. -->
+  {#each actions as { label, name, act }, at (at)}
     <button type="button" class="button small text" aria-label={name} onclick={act}>{label}</button>
   {/each}
 </div>

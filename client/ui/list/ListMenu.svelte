@@ -32,11 +32,4 @@
   })
 </script>
 
-<Menu
-  label={typeof of === 'string' ? LABELS[of] : isolate(of.text)}
-  isNamed={typeof of !== 'string'}
-  {entries}
-  {opener}
-  onlost={() => typeof of !== 'string' && controls.focus(of.id)}
-  {onclose}
-/>
+<Menu label={typeof of === 'string' ? LABELS[of] : isolate(of.text)} isNamed={typeof of !== 'string'} {entries} {opener} {onclose} />

@@ -2,6 +2,7 @@
  * The UI-only state of an open list: typed text, focused row, hidden done items, search and local toasts. It turns user input into actions,
  * without knowing how they are executed.
  */
+import { focusInPlace } from '../browser/focus-recovery.ts'
 import { OfflineState } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
 import { editBase } from '../rows/editing.ts'
@@ -11,6 +12,7 @@ import { afterStep, linesOf, predecessor } from '../rows/order.ts'
 import { RowEditing } from './row-editing.svelte.ts'
 import { matchesSearch, searchKey } from './search-key.ts'
 import { Announcer } from './announcements.svelte.ts'
+import { checkboxOf } from '../rows/steady-order.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import type { Item, ItemId, NewItem, View, Action } from '../../view.ts'
@@ -27,6 +29,9 @@ export interface LocalToast {
 }
 
 export type SheetName = 'share' | 'keys' | 'forget' | 'name' | 'go-on' | 'bring-in' | 'save' | 'deleted' | 'history' | 'language'
+
+/** The actions of `Controls.action` that add, remove or move rows. The user's own changes are never held back. */
+const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'again', 'send-again', 'delete-done'])
 
 export class Controls extends RowEditing {
   readonly announcer = new Announcer()
@@ -71,7 +76,11 @@ export class Controls extends RowEditing {
       action(given)
     })
     this.offline = new OfflineState(keyOf(link))
-    this.done = new DoneItems(keyOf(link), () => this.#rearrange())
+    this.done = new DoneItems(keyOf(link), {
+      tappingMs: () => this.order.tappingMs,
+      editedId: () => this.editedId,
+      onleave: (items) => this.order.regroup(this.done.inOrder(this.items), this.done.atEnd ? items : []),
+    })
   }
 
   /** Whether the current search would hide an item that this action adds. */
@@ -107,7 +116,7 @@ export class Controls extends RowEditing {
   }
 
   action(action: Action): void {
-    if (action.do === 'undo' || action.do === 'redo' || action.do === 'again' || action.do === 'send-again') this.order.expectOwn()
+    if (REORDERING.has(action.do)) this.order.expectOwn()
     this.dispatch(action)
   }
 
@@ -124,7 +133,7 @@ export class Controls extends RowEditing {
         this.drafts.putBack(text)
         // The "Undo" button is about to disappear, so move focus to the add box.
         const { activeElement } = document
-        if (activeElement === document.body || activeElement?.closest('.toast')) document.querySelector<HTMLElement>('[data-add]')?.focus()
+        if (activeElement === document.body || activeElement?.closest('.toast')) focusInPlace(document.querySelector('[data-add]'))
       }
     }
   }
@@ -164,8 +173,9 @@ export class Controls extends RowEditing {
 
   delete(id: ItemId): void {
     const neighbour = this.neighbour(id, 'down') ?? this.neighbour(id, 'up')
+    const isEdited = this.editedId === id
     let was: string | undefined
-    if (this.editedId === id) {
+    if (isEdited) {
       if (!this.ghost.is(id)) this.sendTyped()
       // Send the text that the user saw, because the open editor hides others' concurrent edits.
       if (this.editing?.what === 'item') was = editBase(this.editing).was
@@ -173,7 +183,9 @@ export class Controls extends RowEditing {
     }
     this.order.expectOwn()
     this.dispatch({ do: 'delete', id, ...(was !== undefined && { was }) })
-    this.focus(neighbour)
+    if (neighbour !== null) this.current = neighbour
+    // The row disappears only in a later frame, and a repeated key press must already reach the next one. An editor may continue elsewhere.
+    if (!isEdited) focusInPlace(checkboxOf(neighbour))
   }
 
   /** Restores a deleted item or an earlier text. Without `text`, the item returns as it was. */
@@ -218,7 +230,10 @@ export class Controls extends RowEditing {
 
   dismiss(id: ItemId): void {
     if (this.ghost.is(id)) this.ghost.drop()
-    else this.dispatch({ do: 'dismiss', id })
+    else {
+      this.order.expectOwn()
+      this.dispatch({ do: 'dismiss', id })
+    }
   }
 
   neighbour(id: ItemId, step: Destination): ItemId | null {
@@ -248,8 +263,8 @@ export class Controls extends RowEditing {
 
   putDoneAtEnd(on: boolean): void {
     this.done.atEnd = on
-    this.order.expectOwn()
-    this.order.receive(this.done.inOrder(this.items))
+    const done = this.items.flatMap((item) => (item.done ? [item.id] : []))
+    this.order.regroup(this.done.inOrder(this.items), done)
   }
 
   showToast(words: string, label: string | null = null, act: () => void = () => {}): void {
@@ -262,19 +277,6 @@ export class Controls extends RowEditing {
     this.drafts.end()
     this.done.end()
     this.announcer.end()
-  }
-
-  /** Moves or hides ticked items after their delay. Focus goes to a neighbour, so that the page does not scroll after them. */
-  #rearrange(): void {
-    const next = this.done.inOrder(this.items)
-    const leaving = new Set(this.done.left)
-    const { current, visible } = this
-    const isFocused = current !== null && leaving.has(current) && document.activeElement?.matches('[data-item] input') === true
-    const at = visible.findIndex(({ id }) => id === current)
-    const stays = [...visible.slice(at + 1), ...visible.slice(0, Math.max(at, 0)).toReversed()].find(({ id }) => !leaving.has(id))
-    this.order.leaving = leaving
-    this.order.receive(next)
-    if (isFocused && stays !== undefined) this.focus(stays.id)
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * The settings that hide done items or move them to the end, stored per browser and list. A ticked or unticked item moves only after a
- * short delay, so that a mistake can be corrected.
+ * short delay, so that a mistake can be corrected, and not while the user is still tapping rows or editing that item.
  */
 import type { ItemIndex } from './item-index.ts'
 import { diffRows } from '../rows/diff.ts'
@@ -9,24 +9,30 @@ import type { Item, ItemId } from '../../view.ts'
 
 const MOVE_DELAY_MS = 1_000
 
+/** What the delay needs from the page. */
+export interface DoneItemsHost {
+  /** The ms until the user has stopped tapping. Zero if they have. */
+  readonly tappingMs: () => number
+  readonly editedId: () => ItemId | null
+  /** The delay has ended for these items, so the order may have changed. */
+  readonly onleave: (items: readonly ItemId[]) => void
+}
+
 export class DoneItems {
   readonly #keys: { readonly hidden: string; readonly atEnd: string }
   #hidden = $state(false)
   #atEnd = $state(false)
   /** The previous state of items that were ticked or unticked within the delay. */
   #before = $state.raw<ReadonlyMap<ItemId, boolean>>(new Map())
-  /** The items that moved or were hidden when the last delay ended. */
-  left: readonly ItemId[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
   #ordered: { readonly of: readonly Item[]; readonly before: ReadonlyMap<ItemId, boolean>; readonly items: readonly Item[] } | null = null
-  readonly #onleave: () => void
+  readonly #host: DoneItemsHost
 
-  /** `onleave` is called when the delay ends, because the order may have changed. */
-  constructor(list: string, onleave: () => void) {
+  constructor(list: string, host: DoneItemsHost) {
     this.#keys = { hidden: `flotilla-hides-done:${list}`, atEnd: `flotilla-done-at-end:${list}` }
     this.#hidden = read('localStorage', this.#keys.hidden) !== null
     this.#atEnd = read('localStorage', this.#keys.atEnd) !== null
-    this.#onleave = onleave
+    this.#host = host
   }
 
   get hidden(): boolean {
@@ -82,8 +88,7 @@ export class DoneItems {
     // An item toggled twice is back in its previous state.
     for (const { id, done } of changed) if (!before.delete(id)) before.set(id, !done)
     this.#before = before
-    clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => this.#endDelay(), MOVE_DELAY_MS)
+    this.#delay(MOVE_DELAY_MS)
   }
 
   end(): void {
@@ -94,10 +99,19 @@ export class DoneItems {
     return this.#before.get(item.id) ?? item.done
   }
 
+  #delay(ms: number): void {
+    clearTimeout(this.#timer)
+    this.#timer = setTimeout(() => this.#endDelay(), ms)
+  }
+
   #endDelay(): void {
-    // Unless done items go to the end, an unticked item stays where it is.
-    this.left = [...this.#before].flatMap(([id, wasDone]) => (wasDone && !this.#atEnd ? [] : [id]))
-    this.#before = new Map()
-    this.#onleave()
+    const tappingMs = this.#host.tappingMs()
+    if (tappingMs > 0) return this.#delay(tappingMs)
+    const edited = this.#host.editedId()
+    const leaving = [...this.#before.keys()].filter((id) => id !== edited)
+    if (leaving.length < this.#before.size) this.#delay(MOVE_DELAY_MS)
+    if (leaving.length === 0) return
+    this.#before = new Map([...this.#before].filter(([id]) => id === edited))
+    this.#host.onleave(leaving)
   }
 }

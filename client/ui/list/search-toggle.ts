@@ -1,12 +1,16 @@
 /** Opens and closes the search field. Closing restores the previous scroll position and focus. */
 import { tick } from 'svelte'
-import { rowElement, rowOf, rowsBelow } from '../rows/steady-order.svelte.ts'
+import { rememberFocus } from '../browser/focus-recovery.ts'
+import { nearestRemaining } from '../rows/order.ts'
+import { rowElement, rowOf, scrolledRows } from '../rows/steady-order.svelte.ts'
 import type { Controls } from './controls.svelte.ts'
-import type { ItemId } from '../../view.ts'
+import type { Item, ItemId } from '../../view.ts'
 
 interface PositionBeforeSearch {
   readonly scroll: number
-  readonly focus: Element | null
+  /** The rows before the search, for finding the neighbour of one that is deleted or hidden meanwhile. */
+  readonly rows: readonly Item[]
+  readonly restoreFocus: () => void
   /** The row that contained the focus. Stored by id, because rows that do not match are destroyed and recreated. */
   readonly row: ItemId | null
   /** The first visible row and its position, as a scroll anchor: rows above it may not be laid out yet when the search closes. */
@@ -24,8 +28,13 @@ export class SearchToggle {
   open(): void {
     if (this.#controls.search !== null) return document.querySelector<HTMLElement>('[type=search]')?.focus()
     this.#controls.finishEditing()
-    const focus = document.activeElement
-    this.#from = { scroll: window.scrollY, focus, row: rowOf(focus), first: firstVisibleRow() }
+    this.#from = {
+      scroll: window.scrollY,
+      rows: this.#controls.visible,
+      restoreFocus: rememberFocus(),
+      row: rowOf(document.activeElement),
+      first: firstVisibleRow(),
+    }
     this.#controls.search = ''
   }
 
@@ -33,40 +42,35 @@ export class SearchToggle {
   async close(): Promise<void> {
     const from = rowOf(document.activeElement) === null ? this.#from : null
     this.#from = null
-    // Making the row current renders it immediately, even if it is off screen.
-    if (from?.row != null) this.#controls.current = from.row
-    this.#controls.revealed = from?.first?.id ?? null
     this.#controls.search = null
+    this.#controls.revealed = null
     if (from === null) return
+    const visible = new Set(this.#controls.visible.map(({ id }) => id))
+    const remaining = (id: ItemId): ItemId | null => (visible.has(id) ? id : nearestRemaining(from.rows, id, (other) => visible.has(other)))
+    // Making a row current or revealing it renders it immediately, even if it is off screen.
+    if (from.row !== null) this.#controls.current = remaining(from.row)
+    const anchor = from.first === null ? null : remaining(from.first.id)
+    this.#controls.revealed = anchor
     await tick()
-    restoreFocus(from)
     window.scrollTo({ top: from.scroll, behavior: 'instant' })
-    restoreScroll(from)
+    restoreScroll(anchor, from)
+    from.restoreFocus()
     // Rows that scroll into view are rendered before the next frame, so correct the position again then.
-    requestAnimationFrame(() => restoreScroll(from))
+    requestAnimationFrame(() => restoreScroll(anchor, from))
   }
 }
 
 function firstVisibleRow(): PositionBeforeSearch['first'] {
   const rows = list()
-  const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
-  if (rows === null || rows.getBoundingClientRect().top >= ceiling) return null
-  const first = rowsBelow(ceiling, rows).next()
-  const id = first.done === true ? null : rowOf(first.value)
-  return first.done === true || id === null ? null : { id, top: first.value.getBoundingClientRect().top }
+  const first = rows === null ? undefined : scrolledRows(rows).next().value
+  const id = rowOf(first ?? null)
+  return first === undefined || id === null ? null : { id, top: first.getBoundingClientRect().top }
 }
 
-function restoreFocus({ focus, row }: PositionBeforeSearch): void {
+function restoreScroll(anchor: ItemId | null, { first }: PositionBeforeSearch): void {
   const rows = list()
-  const recreated = row === null || rows === null ? null : rowElement(rows, row)?.querySelector('input')
-  const element = focus?.isConnected === true ? focus : recreated
-  if (element instanceof HTMLElement) element.focus({ preventScroll: true })
-}
-
-function restoreScroll({ first }: PositionBeforeSearch): void {
-  const rows = list()
-  const row = first === null || rows === null ? null : rowElement(rows, first.id)
-  if (row !== null) window.scrollBy({ top: row.getBoundingClientRect().top - first!.top, behavior: 'instant' })
+  const row = anchor === null || rows === null ? null : rowElement(rows, anchor)
+  if (row !== null && first !== null) window.scrollBy({ top: row.getBoundingClientRect().top - first.top, behavior: 'instant' })
 }
 
 const list = (): HTMLElement | null => document.querySelector<HTMLElement>('[role=list]')

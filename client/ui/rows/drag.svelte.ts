@@ -175,8 +175,7 @@ export class Drag {
       if (isPressed) requestAnimationFrame(() => this.#onmenu(id))
       return
     }
-    // Do not use the dropped row as the scroll anchor.
-    this.#controls.order.leaving = new Set([id])
+    this.#controls.order.dropped = id
     this.#controls.move(id, this.#after)
   }
 

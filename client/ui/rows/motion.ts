@@ -11,17 +11,23 @@ const FADE_MS = 160
 const ROWS_MAX = 30
 const EASE = 'cubic-bezier(0.2, 0.7, 0.2, 1)'
 
+/** After a change, row `id` must be where row `at` was before. They differ if `at` disappears. */
+export interface AnchorRow {
+  readonly id: ItemId
+  readonly at: ItemId
+}
+
 export interface RowPositions {
   readonly rows: HTMLElement
   readonly at: readonly { readonly id: ItemId; readonly element: HTMLElement; readonly top: number; readonly bottom: number }[]
-  readonly anchor: { readonly id: ItemId; readonly element: HTMLElement; readonly top: number } | null
+  readonly anchor: { readonly id: ItemId; readonly element: HTMLElement | null; readonly top: number } | null
   /** The element below the list, if there is one. */
   readonly below: { readonly element: HTMLElement; readonly top: number } | null
   readonly focus: { readonly element: HTMLElement; readonly row: ItemId | null; readonly caret: readonly [number, number] | null } | null
 }
 
 /** Call this before the rows change. Returns the positions of visible rows, the row to keep in place, and the focused element. */
-export function measureRows(rows: HTMLElement, anchor: ItemId | null): RowPositions {
+export function measureRows(rows: HTMLElement, anchor: AnchorRow | null): RowPositions {
   const at: { id: ItemId; element: HTMLElement; top: number; bottom: number }[] = []
   for (const element of rowsBelow(0, rows)) {
     const { top, bottom } = element.getBoundingClientRect()
@@ -44,11 +50,9 @@ function belowOf(): RowPositions['below'] {
 }
 
 /** Checks the visible rows first, because querying thousands of rows is slow. */
-function findAnchor(rows: HTMLElement, id: ItemId, at: RowPositions['at']): RowPositions['anchor'] {
-  const seen = at.find((place) => place.id === id)
-  if (seen !== undefined) return { id, element: seen.element, top: seen.top }
-  const element = rowElement(rows, id)
-  return element === null ? null : { id, element, top: element.getBoundingClientRect().top }
+function findAnchor(rows: HTMLElement, { id, at }: AnchorRow, visible: RowPositions['at']): RowPositions['anchor'] {
+  const element = visible.find((place) => place.id === at)?.element ?? rowElement(rows, at)
+  return element === null ? null : { id, element: id === at ? element : null, top: element.getBoundingClientRect().top }
 }
 
 /** False if only rows below the viewport changed, so that `animateChange` can be skipped. */

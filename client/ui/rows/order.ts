@@ -24,6 +24,13 @@ export function predecessor(all: readonly Item[], id: ItemId): ItemId | null {
   return all[all.findIndex((item) => item.id === id) - 1]?.id ?? null
 }
 
+/** The row that takes over from row `id` of `before`: the next one that stays, else the previous one. Null if there is none. */
+export function nearestRemaining(before: readonly { readonly id: ItemId }[], id: ItemId, stays: (id: ItemId) => boolean): ItemId | null {
+  const at = before.findIndex((row) => row.id === id)
+  if (at < 0) return null
+  return (before.slice(at + 1).find((row) => stays(row.id)) ?? before.slice(0, at).findLast((row) => stays(row.id)))?.id ?? null
+}
+
 export function moved(all: readonly Item[], id: ItemId, after: ItemId | null): readonly Item[] {
   const item = all.find((one) => one.id === id)
   if (item === undefined || after === id) return all

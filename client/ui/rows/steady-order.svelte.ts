@@ -1,9 +1,10 @@
 /**
  * The display order of rows. A remote change must not move rows under the pointer. It is shown immediately if the row under the pointer
- * stays in place, or scrolling can keep it there. Otherwise it waits until the pointer is idle, for at most 3 s. Only the order is delayed,
- * never the text.
+ * stays in place, or scrolling can keep it there. Otherwise it waits until the pointer is idle, for at most 3 s. While the user ticks
+ * one item after another, no visible row closes up. Only the order is delayed, never the text.
  */
 import { tick } from 'svelte'
+import { isInViewport } from '../browser/focus-recovery.ts'
 import { diffRows } from './diff.ts'
 import { ItemIndex } from '../list/item-index.ts'
 import { heldBack, inPlace, moved, shiftOf } from './order.ts'
@@ -11,6 +12,10 @@ import type { Item, ItemId } from '../../view.ts'
 
 const POINTER_IDLE_MS = 600
 const WAIT_MAX_MS = 3_000
+/** The user has stopped tapping after this pause. Finding the next item takes a second or two. */
+const TAP_PAUSE_MS = 2_500
+/** Others' changes wait at most this long for the user to stop tapping. */
+const TAP_WAIT_MAX_MS = 10_000
 /** A click within this time after rows moved applies to the row that was there before. */
 const PRESS_MS = 200
 
@@ -22,7 +27,9 @@ interface RowSpan {
 
 export class SteadyOrder {
   shown = $state.raw<readonly Item[]>([])
-  /** Items that the user is moving elsewhere. They are not used as the scroll anchor. */
+  /** The row that the user has just dropped. It is not used as the scroll anchor. */
+  dropped: ItemId | null = null
+  /** Rows that the current render moves to or from the done items. Focus and scroll position do not follow them. */
   leaving: ReadonlySet<ItemId> = new Set()
   readonly #index = new ItemIndex()
   #latest: readonly Item[] = []
@@ -31,7 +38,8 @@ export class SteadyOrder {
   #composing = false
   #waitingSince: number | null = null
   #timer: ReturnType<typeof setTimeout> | null = null
-  #pointer = { at: -Infinity, x: -1, y: -1, down: false }
+  #pointer = { at: -Infinity, x: -1, y: -1, down: false, hovers: false }
+  #tappedAt = -Infinity
   #before: { readonly at: number; readonly scroll: number; readonly places: readonly RowSpan[] } | null = null
   #rows: () => HTMLElement | null = () => null
 
@@ -55,8 +63,22 @@ export class SteadyOrder {
     if (diffRows(this.shown, next).isSameOrder) this.#show(next)
     else if (this.#dragging) this.shown = heldBack(this.shown, next)
     else if (this.#composing) this.shown = inPlace(this.shown, next)
-    else if (this.#isOwnChange || !this.#disturbs(next)) this.#show(next)
-    else this.#hold(next)
+    else if (this.#isOwnChange) this.#show(next)
+    else {
+      const wait = Math.max(this.#waitForTaps(next), this.#waitForPointer(next))
+      if (wait > 0) this.#hold(next, wait)
+      else this.#show(next)
+    }
+  }
+
+  /** Shows `next` at once, in which the items `leaving` have moved to or from the done items. */
+  regroup(next: readonly Item[], leaving: readonly ItemId[]): void {
+    if (!diffRows(this.shown, next).isSameOrder) {
+      this.leaving = new Set(leaving)
+      void tick().then(() => (this.leaving = new Set()))
+    }
+    this.expectOwn()
+    this.receive(next)
   }
 
   /** Marks the next order change as this user's own, so that it is shown immediately. */
@@ -83,7 +105,16 @@ export class SteadyOrder {
   }
 
   pointer(event: PointerEvent, down: boolean): void {
-    this.#pointer = { at: performance.now(), x: event.clientX, y: event.clientY, down }
+    this.#pointer = { at: performance.now(), x: event.clientX, y: event.clientY, down, hovers: event.pointerType !== 'touch' }
+    if (event.type === 'pointermove' || !(event.target instanceof Element)) return
+    // A tap on a checkbox starts a series of taps, and any press on a row continues it.
+    const isTapping = this.#pointer.at - this.#tappedAt < TAP_PAUSE_MS
+    if (event.target.closest(isTapping ? '[data-item]' : '[data-item] .check') !== null) this.#tappedAt = this.#pointer.at
+  }
+
+  /** The ms until the user counts as having stopped tapping or clicking rows. Zero if they have. */
+  get tappingMs(): number {
+    return Math.max(this.#tappedAt + TAP_PAUSE_MS - performance.now(), this.#pointer.down ? POINTER_IDLE_MS : 0)
   }
 
   /** Runs `callback` once the pointer is released and the click has been handled, or immediately if it is not pressed. */
@@ -108,19 +139,26 @@ export class SteadyOrder {
     this.#before = { at: performance.now(), scroll: window.scrollY, places }
   }
 
-  /** The row that must keep its screen position: the one under the pointer, else the focused one if visible, else the first visible one. */
-  anchor(): ItemId | null {
+  /**
+   * The row that must keep its screen position: the one under the pointer, else the focused one if visible, else the first visible one.
+   * Rows for which `stays` is false are passed over. If that leaves none, it is the first visible row all the same.
+   */
+  anchor(stays: (id: ItemId) => boolean = () => true): ItemId | null {
     const rows = this.#rows()
     if (rows === null) return null
-    const under = document.elementFromPoint(this.#pointer.x, this.#pointer.y)
+    const isAnchor = (id: ItemId | null): boolean => id !== null && id !== this.dropped && !this.leaving.has(id) && stays(id)
+    const { at, x, y, down, hovers } = this.#pointer
+    // The place of a tap says nothing about where the user looks later.
+    const under = hovers || down || performance.now() - at < TAP_PAUSE_MS ? document.elementFromPoint(x, y) : null
     const focused = rows.contains(document.activeElement) ? document.activeElement : null
     const row = rowOf(under) ?? (focused !== null && isInViewport(focused) ? rowOf(focused) : null)
-    if (row !== null && !this.leaving.has(row)) return row
-    // While the title is visible, it is the anchor instead of a row.
-    const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
-    if (rows.getBoundingClientRect().top >= ceiling) return null
-    const first = rowsBelow(ceiling, rows).next()
-    return first.done === true ? null : rowOf(first.value)
+    if (isAnchor(row)) return row
+    let first: ItemId | null = null
+    for (const element of scrolledRows(rows)) {
+      if (isAnchor(rowOf(element))) return rowOf(element)
+      first ??= rowOf(element)
+    }
+    return first
   }
 
   end(): void {
@@ -133,20 +171,34 @@ export class SteadyOrder {
     this.shown = next
   }
 
-  #hold(next: readonly Item[]): void {
+  #hold(next: readonly Item[], waitMs: number): void {
     this.shown = heldBack(this.shown, next)
-    const now = performance.now()
-    this.#waitingSince ??= now
+    this.#waitingSince ??= performance.now()
     if (this.#timer !== null) clearTimeout(this.#timer)
-    const untilIdle = this.#pointer.down ? POINTER_IDLE_MS : this.#pointer.at + POINTER_IDLE_MS - now
-    const wait = Math.min(untilIdle, this.#waitingSince + WAIT_MAX_MS - now)
-    this.#timer = setTimeout(() => this.receive(this.#latest), Math.max(0, wait) + 1)
+    this.#timer = setTimeout(() => this.receive(this.#latest), waitMs + 1)
   }
 
-  #disturbs(next: readonly Item[]): boolean {
-    const now = performance.now()
-    const busy = this.#pointer.down || now - this.#pointer.at < POINTER_IDLE_MS
-    if (!busy || (this.#waitingSince !== null && now - this.#waitingSince >= WAIT_MAX_MS)) return false
+  /** Shortens a wait in ms, so that the change is not held back for longer than `maxMs` in all. */
+  #limited(waitMs: number, maxMs: number): number {
+    return Math.min(waitMs, this.#waitingSince === null ? maxMs : this.#waitingSince + maxMs - performance.now())
+  }
+
+  /** A finger does not hover, so any visible row may be the target of the next tap. */
+  #waitForTaps(next: readonly Item[]): number {
+    const wait = this.#limited(this.#tappedAt + TAP_PAUSE_MS - performance.now(), TAP_WAIT_MAX_MS)
+    const rows = this.#rows()
+    if (wait <= 0 || rows === null) return 0
+    const remaining = new Set<ItemId | null>(next.map(({ id }) => id))
+    return [...visibleRows(0, rows)].some((row) => !remaining.has(rowOf(row))) ? wait : 0
+  }
+
+  #waitForPointer(next: readonly Item[]): number {
+    const untilIdle = this.#pointer.down ? POINTER_IDLE_MS : this.#pointer.at + POINTER_IDLE_MS - performance.now()
+    const wait = this.#limited(untilIdle, WAIT_MAX_MS)
+    return wait > 0 && this.#movesAnchor(next) ? wait : 0
+  }
+
+  #movesAnchor(next: readonly Item[]): boolean {
     const anchor = this.anchor()
     const rows = this.#rows()
     if (anchor === null || rows === null || this.index.get(anchor) === undefined) return false
@@ -160,12 +212,15 @@ export class SteadyOrder {
   }
 }
 
-/** After the next render, focuses this item's checkbox, or else the add box. */
+/** After the next render, focuses this item's checkbox, or for null the add box. If the row is gone by then, focus recovery takes over. */
 export async function focusOn(id: ItemId | null): Promise<void> {
   await tick()
-  const row = id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"] input[type=checkbox]`)
-  const place = row ?? document.querySelector<HTMLElement>('[data-add]')
+  const place = id === null ? document.querySelector<HTMLElement>('[data-add]') : checkboxOf(id)
   place?.focus()
+}
+
+export function checkboxOf(id: ItemId | null): HTMLElement | null {
+  return id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"] input[type=checkbox]`)
 }
 
 export function rowElement(rows: HTMLElement, id: ItemId): HTMLElement | null {
@@ -176,9 +231,17 @@ export function rowOf(element: Element | null): ItemId | null {
   return element?.closest<HTMLElement>('[data-item]')?.dataset['item'] ?? null
 }
 
-function isInViewport(element: Element): boolean {
-  const { top, bottom } = element.getBoundingClientRect()
-  return bottom > 0 && top < window.innerHeight
+/** Yields the visible rows below the header. Yields none while the title is visible, because that is the scroll anchor then. */
+export function* scrolledRows(rows: HTMLElement): Generator<HTMLElement, undefined> {
+  const ceiling = document.querySelector('header')?.getBoundingClientRect().bottom ?? 0
+  if (rows.getBoundingClientRect().top < ceiling) yield* visibleRows(ceiling, rows)
+}
+
+function* visibleRows(ceiling: number, rows: HTMLElement): Generator<HTMLElement, undefined> {
+  for (const row of rowsBelow(ceiling, rows)) {
+    if (row.getBoundingClientRect().top >= window.innerHeight) return
+    if (row.hasAttribute('data-item')) yield row
+  }
 }
 
 /** Yields the rows from the first one that ends below `height`. Skips whole sections above it, because distant rows are not laid out. */
