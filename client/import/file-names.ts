@@ -1,8 +1,8 @@
 /** Interprets the names of exported files: which may contain lists, which are duplicates, and what the list is called. */
 
-const LIST_EXTENSION = /\.(?:json|html?|csv|tsv|txt|md|markdown|ics|enex|opml|zip)$/i
-/** Auxiliary files added by operating systems, Google Takeout and Notion. Takeout's index page has a localized name. */
-const AUXILIARY_FILE = /(?:^|\/)(?:__MACOSX\/|\.|archive_browser\.html$|Takeout\/[^/]*\.html$|index\.html$|Labels\.txt$)/
+const LIST_EXTENSION = /\.(?:json|html?|csv|tsv|tab|txt|md|markdown|mkd|org|taskpaper|ics|enex|opml|xlsx|docx|zip)$/i
+/** Auxiliary files added by operating systems, Office, Google Takeout and Notion. Takeout's index page has a localized name. */
+const AUXILIARY_FILE = /(?:^|\/)(?:__MACOSX\/|\.|~\$|archive_browser\.html$|Takeout\/[^/]*\.html$|index\.html$|Labels\.txt$)/
 
 /** Whether a file in an archive or folder is worth importing. `path` includes its folders. */
 export function mayHaveLists(path: string): boolean {

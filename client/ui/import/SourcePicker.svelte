@@ -8,8 +8,14 @@
   /** `about`: a summary shown after the names of successfully read files. */
   let { sources, about = '' }: { sources: Sources; about?: string } = $props()
 
+  const REFUSALS_SHOWN = 100
   let picker = $state<HTMLInputElement | null>(null)
   let isTyped = $derived(sources.files.length === 0)
+
+  function onpaste(event: ClipboardEvent & { readonly currentTarget: HTMLTextAreaElement }): void {
+    if (sources.admit(event.clipboardData?.getData('text/plain') ?? '')) pasteWithTicks(event)
+    else event.preventDefault()
+  }
 </script>
 
 <input
@@ -35,8 +41,9 @@
     placeholder={IMPORT_EXPORT.pasteOrChoose}
     autofocus
     value={sources.text}
-    onpaste={pasteWithTicks}
-    oninput={(event) => void sources.load(event.currentTarget.value)}></textarea>
+    {onpaste}
+    onbeforeinput={(event) => event.data !== null && !sources.admit(event.data) && event.preventDefault()}
+    oninput={(event) => sources.type(event.currentTarget.value)}></textarea>
 {/if}
 <p class="from">
   {#if isTyped}
@@ -51,12 +58,13 @@
 </p>
 {#if sources.refused.length > 0}
   <div class="trouble" role="alert">
-    {#each sources.refused as { file, why }, at (at)}
+    {#each sources.refused.slice(0, REFUSALS_SHOWN) as { file, why }, at (at)}
       <p>
-        {#if sources.files.length > 1}<b dir="auto" translate="no">{file}</b>:{/if}
+        {#if file !== '' && (sources.files.length > 1 || file !== sources.files[0])}<b dir="auto" translate="no">{file}</b>:{/if}
         {importFailureText(why)}
       </p>
     {/each}
+    {#if sources.refused.length > REFUSALS_SHOWN}<p>…</p>{/if}
   </div>
 {/if}
 

@@ -2,9 +2,11 @@
 import { insert } from '../browser/paste.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { asLines } from '../../text/saved-copy.ts'
+import { checkSize } from '../../text/size.ts'
 import { tickedIn } from '../../text/ticked.ts'
 
 export function withTicks(text: string, markup: string): string {
+  if (checkSize(text) !== null) return text
   const ticked = tickedIn(markup)
   const items = ticked.size === 0 || text.includes('\t') ? [] : itemsOf(text)
   if (!items.some((item) => ticked.has(item.text))) return text

@@ -1,60 +1,51 @@
 /** The input of an import dialog: pasted text or files, read and parsed. */
-import { contentOf, type FileContent } from '../../import/parse.ts'
 import { withoutDuplicates } from '../../import/file-names.ts'
-import { FILE_BYTES, decodeFile, type ImportFailure } from '../../import/file-text.ts'
-import { readArchive } from '../../import/archives.ts'
-
-export interface ImportSource {
-  /** The name of the file, or empty for pasted text. */
-  readonly file: string
-  readonly text: string
-  readonly content: Exclude<FileContent, { is: 'unknown' }>
-}
-
-/** A source that cannot be imported. `nothing`: it contains no text that could become an item. */
-export interface Refused {
-  readonly file: string
-  readonly why: ImportFailure | 'nothing'
-}
+import { checkPasted, readFiles, readPasted, type ImportSource, type ImportTarget, type Refused } from '../../import/read-sources.ts'
 
 export class Sources {
   /** The pasted text. */
   text = $state.raw('')
   /** The names of the chosen files. */
   files = $state.raw<readonly string[]>([])
+  readonly #target: ImportTarget
   #read = $state.raw<readonly (ImportSource | Refused)[]>([])
+  /** Why the latest text was kept out of the field. What the field held before stays valid. */
+  #refusedPaste = $state.raw<Refused | null>(null)
   readonly good: readonly ImportSource[] = $derived(this.#read.filter((one) => 'content' in one))
-  readonly refused: readonly Refused[] = $derived(this.#read.filter((one) => 'why' in one))
+  readonly refused: readonly Refused[] = $derived(
+    this.#refusedPaste === null ? this.#read.filter((one) => 'why' in one) : [this.#refusedPaste],
+  )
 
-  async load(what: readonly File[] | string): Promise<void> {
-    const files = typeof what === 'string' ? [] : withoutDuplicates(what)
-    const names = files.map(({ name }) => name)
-    this.text = typeof what === 'string' ? what : ''
-    this.files = names
-    this.#read = this.text.trim() === '' ? [] : [read('', this.text)]
-    if (files.length === 0) return
-    const all = await Promise.all(files.map(readFile))
-    // Ignore the result if the user has chosen another source in the meantime.
-    if (this.files === names) this.#read = all.flat()
+  constructor(target: ImportTarget = 'new-lists') {
+    this.#target = target
   }
-}
 
-async function readFile(from: File): Promise<readonly (ImportSource | Refused)[]> {
-  const file = from.name
-  if (from.size > FILE_BYTES) return [{ file, why: 'too-large' }]
-  const buffer = await from.arrayBuffer().catch(() => null)
-  if (buffer === null) return [{ file, why: 'unreadable' }]
-  const bytes = new Uint8Array(buffer)
-  const decoded = decodeFile(bytes, ...navigator.languages)
-  if (decoded.ok) return [read(file, decoded.text)]
-  const texts = decoded.why === 'workbook' ? await readArchive(file, bytes, navigator.languages) : decoded.why
-  if (typeof texts === 'string') return [{ file, why: texts }]
-  const good = texts.map((one) => read(one.file, one.text)).filter((one) => 'content' in one)
-  return good.length > 0 ? good : [{ file, why: 'nothing' }]
-}
+  /** Whether a text is small enough to be put into the field, whose layout would otherwise freeze the page. If not, shows why. */
+  admit(text: string): boolean {
+    this.#refusedPaste = checkPasted(text, this.#target)
+    return this.#refusedPaste === null
+  }
 
-function read(file: string, text: string): ImportSource | Refused {
-  const content = contentOf(file, text)
-  if (content.is === 'unknown') return { file, why: content.format }
-  return content.is === 'lines' && content.lines.length === 0 ? { file, why: 'nothing' } : { file, text, content }
+  /** Reads the text that is in the field. */
+  type(text: string): void {
+    this.#refusedPaste = null
+    this.text = text
+    this.files = []
+    this.#read = text.trim() === '' ? [] : readPasted(text, this.#target)
+  }
+
+  /** Reads what was chosen, dropped, or pasted outside the field. */
+  async load(what: readonly File[] | string): Promise<void> {
+    if (typeof what === 'string') {
+      if (this.admit(what)) this.type(what)
+      return
+    }
+    const files = withoutDuplicates(what)
+    const names = files.map(({ name }) => name)
+    this.type('')
+    this.files = names
+    const read = await readFiles(files, this.#target, navigator.languages)
+    // Ignore the result if the user has chosen another source in the meantime.
+    if (this.files === names) this.#read = read
+  }
 }

@@ -1,8 +1,9 @@
 /** UI texts for import and export. */
 import type { ImportFailure } from '../../import/file-text.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
+import { TOTAL_LINES_MAX } from '../../text/size.ts'
 import { count, listNames, GENERAL } from './general.ts'
-import { ITEMS_MAX } from './items.ts'
+import { ITEMS_MAX, sizeFailureText } from './items.ts'
 import { isolate } from './user-text.ts'
 
 export const IMPORT_EXPORT = textsOf('inAndOut')
@@ -17,7 +18,13 @@ export function importFailureText(why: ImportFailure | 'nothing'): string {
   switch (why) {
     case 'nothing':
       return IMPORT_EXPORT.nothing
+    case 'too-many-items':
+    case 'long-line':
+      return sizeFailureText(why)
+    case 'too-many-lines':
+      return FAILURES.tooManyLines(TOTAL_LINES_MAX)
     case 'too-large':
+    case 'failed':
     case 'workbook':
     case 'unreadable':
     case 'picture':

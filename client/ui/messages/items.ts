@@ -1,6 +1,7 @@
 /** UI texts about items: their status, why an edit was refused, and toasts. */
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { charactersFrom } from '../../text/graphemes.ts'
+import type { SizeFailure } from '../../text/size.ts'
 import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
 import { nameOf, sentences, short, authorName } from './general.ts'
 import { releasedText, TAKING } from './taking.ts'
@@ -40,6 +41,11 @@ export function tooLong(text: string): string {
   const isCounted = text.length <= 10 * TEXT_MAX && charactersFrom(text, 0) < text.length
   const over = isCounted ? charactersFrom(text, TEXT_MAX) : 0
   return over > 0 ? ITEM.tooLongBy(over) : ITEM.tooLong(TEXT_MAX)
+}
+
+/** Explains why a pasted or imported text is too large for a list. */
+export function sizeFailureText(why: SizeFailure): string {
+  return why === 'long-line' ? ITEM.lineTooLong(TEXT_MAX) : ITEM.tooManyLines(ITEMS_MAX)
 }
 
 /** Explains why an edit was refused. `text`: the item's text. */

@@ -1,0 +1,130 @@
+/** Reads and parses the files or the text of one import, within the size limits. Every failure becomes a refusal. */
+import { LINES_MAX, LINE_LENGTH_MAX, OFFERED_ITEMS_MAX, TOTAL_LINES_MAX } from '../text/size.ts'
+import { readArchive } from './archives.ts'
+import { ByteBudget, decodeFile, detectBinary, type FileText, type ImportFailure } from './file-text.ts'
+import { estimateLines } from './line-count.ts'
+import { contentOf, type FileContent } from './parse.ts'
+import type { ImportedLine } from './types.ts'
+
+/** Whether everything goes into one list, or each list that is found becomes a new one. */
+export type ImportTarget = 'one-list' | 'new-lists'
+
+export interface ImportSource extends FileText {
+  readonly content: Exclude<FileContent, { is: 'unknown' }>
+}
+
+/** A source that cannot be imported. `file` is empty for pasted text, and if the reason concerns all files together. */
+export interface Refused {
+  readonly file: string
+  /** `nothing`: it contains no text that could become an item. */
+  readonly why: ImportFailure | 'nothing'
+}
+
+/** The data of a picture that is embedded in Markdown or HTML. It can make one line megabytes long. */
+const EMBEDDED_PICTURE = /([(<"']data:image\/[\w+]{1,10};base64,)[\w+/=]+/g
+const ALWAYS_REPORTED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
+
+export function readPasted(text: string, target: ImportTarget): readonly (ImportSource | Refused)[] {
+  return parseAll([{ file: '', text }], target)
+}
+
+/** Why pasted text is too large to be parsed or shown, or null. */
+export function checkPasted(text: string, target: ImportTarget): Refused | null {
+  const counted = count({ file: '', text }, target)
+  return 'why' in counted ? counted : null
+}
+
+/** `languages`: the browser's languages. Never rejects. */
+export async function readFiles(
+  files: readonly File[],
+  target: ImportTarget,
+  languages: readonly string[],
+): Promise<readonly (ImportSource | Refused)[]> {
+  if (files.length === 0) return [{ file: '', why: 'nothing' }]
+  const budget = new ByteBudget()
+  const opened: (readonly (FileText | Refused)[])[] = []
+  for (const file of files) opened.push(await open(file, budget, languages).catch(() => [{ file: file.name, why: 'failed' }] as const))
+  return parseAll(opened.flat(), target)
+}
+
+async function open(from: File, budget: ByteBudget, languages: readonly string[]): Promise<readonly (FileText | Refused)[]> {
+  const file = from.name
+  const start = new Uint8Array(await from.slice(0, 64 * 1024).arrayBuffer())
+  const binary = detectBinary(start)
+  if (binary === 'workbook') {
+    const unreadable: Refused[] = []
+    const texts = await readArchive(file, from, languages, { budget, onUnreadable: (inner, why) => unreadable.push({ file: inner, why }) })
+    if (typeof texts === 'string') return [{ file, why: texts }]
+    return texts.length + unreadable.length === 0
+      ? [{ file, why: 'nothing' }]
+      : [...texts.map((text) => ({ ...text, archive: file })), ...unreadable]
+  }
+  if (binary !== null) return [{ file, why: binary }]
+  if (!budget.allows(from.size)) return [{ file, why: 'too-large' }]
+  const decoded = decodeFile(start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()), ...languages)
+  if (!decoded.ok) return [{ file, why: decoded.why }]
+  budget.spend(from.size)
+  return [{ file, text: decoded.text }]
+}
+
+/** Counts the lines of all texts before any of them is parsed. */
+function parseAll(opened: readonly (FileText | Refused)[], target: ImportTarget): readonly (ImportSource | Refused)[] {
+  const counted = opened.map((one) => ('why' in one ? one : count(one, target)))
+  const texts = counted.filter((one) => 'text' in one)
+  const excess = checkTotal(
+    texts.reduce((sum, { lines }) => sum + lines, 0),
+    target,
+  )
+  if (excess !== null) return [{ file: '', why: excess }]
+  const results = withoutArchiveMetadata(texts.map((from) => ({ archive: from.archive, result: parse(from, target) })))
+  const offered = results.reduce((sum, result) => sum + ('why' in result ? 0 : countItems(linesOf(result.content))), 0)
+  if (target === 'one-list' && offered > OFFERED_ITEMS_MAX) return [{ file: '', why: 'too-many-items' }]
+  return [...results, ...counted.filter((one) => 'why' in one)]
+}
+
+/** Exports are full of files without a list. They are not reported one by one, but an archive that has nothing else is. */
+function withoutArchiveMetadata(
+  parsed: readonly { readonly archive: string | undefined; readonly result: ImportSource | Refused }[],
+): readonly (ImportSource | Refused)[] {
+  const kept = parsed.filter(({ archive, result }) => archive === undefined || !('why' in result) || ALWAYS_REPORTED.has(result.why))
+  const empty = new Set(parsed.map(({ archive }) => archive))
+  for (const { archive } of kept) empty.delete(archive)
+  return [...kept.map(({ result }) => result), ...Array.from(empty, (file = ''): Refused => ({ file, why: 'nothing' }))]
+}
+
+function count(from: FileText, target: ImportTarget): (FileText & { readonly lines: number }) | Refused {
+  const { file } = from
+  try {
+    const text = from.text.replaceAll(EMBEDDED_PICTURE, '$1')
+    const lines = estimateLines(file, text)
+    if (lines === null) return { file, why: 'long-line' }
+    const why = lines.longest > LINES_MAX ? 'too-many-items' : checkTotal(lines.total, target)
+    return why === null ? { ...from, text, lines: lines.total } : { file, why }
+  } catch {
+    return { file, why: 'failed' }
+  }
+}
+
+function checkTotal(lines: number, target: ImportTarget): ImportFailure | null {
+  if (target === 'one-list') return lines > LINES_MAX ? 'too-many-items' : null
+  return lines > TOTAL_LINES_MAX ? 'too-many-lines' : null
+}
+
+function parse({ file, text }: FileText, target: ImportTarget): ImportSource | Refused {
+  try {
+    const content = contentOf(file, text)
+    if (content.is === 'unknown') return { file, why: content.format }
+    const lines = linesOf(content)
+    if (content.is === 'lines' && lines.length === 0) return { file, why: 'nothing' }
+    if (lines.some((line) => line.text.length > LINE_LENGTH_MAX)) return { file, why: 'long-line' }
+    return target === 'one-list' && countItems(lines) > OFFERED_ITEMS_MAX ? { file, why: 'too-many-items' } : { file, text, content }
+  } catch {
+    return { file, why: 'failed' }
+  }
+}
+
+const linesOf = (content: ImportSource['content']): readonly ImportedLine[] =>
+  content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)
+
+/** Lines that are left out by default need no room in the list, but the preview still draws them, so they count half. */
+const countItems = (lines: readonly ImportedLine[]): number => lines.reduce((sum, { heading }) => sum + (heading ? 0.5 : 1), 0)
