@@ -38,13 +38,13 @@ export function stripInvisible(line: string): string {
 
 /** Removes invisible characters, replaces tabs with spaces and trims the text. Keeps line breaks. Returns '' if nothing visible remains. */
 export function clean(text: string): string {
-  const lines = linesIn(text).map((line) => stripInvisible(line).replaceAll(/ *\t[ \t]*/g, ' '))
+  const lines = linesIn(text).map((line) => stripInvisible(line).replaceAll(/(?<! ) *\t[ \t]*/g, ' '))
   return trimInvisible(lines.join('\n'))
 }
 
 /** Like `clean`, but joins the lines. Used for names. */
 export function cleanLine(text: string): string {
-  return clean(text).replaceAll(/\s*\n\s*/g, ' ')
+  return clean(text).replaceAll(/(?<!\s)\s*\n\s*/g, ' ')
 }
 
 /** Trims whitespace and invisible characters, and removes unpaired bidi controls. */

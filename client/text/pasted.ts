@@ -28,7 +28,8 @@ export function itemsOf(text: string): readonly NewItem[] {
 
 /** The named lists in a saved copy, or null if the text is not one. */
 export function copiesIn(text: string): readonly ListCopy[] | null {
-  return readCopies(cleanedLines(text))
+  // Most texts have no checkbox, and cleaning all their lines is slow.
+  return /\[[ x]\]/.test(text) ? readCopies(cleanedLines(text)) : null
 }
 
 /** Detects a chat export, so that tabs between time, sender and text are not mistaken for a table. */

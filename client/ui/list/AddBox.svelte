@@ -13,6 +13,7 @@
   import { Duplicates } from './search-key.ts'
   import { linesIn } from '../../text/clean.ts'
   import { handlePaste } from '../browser/paste.ts'
+  import { refuseHugeText } from '../browser/size-guard.ts'
   import { itemsOf } from '../../text/pasted.ts'
   import type { Item, NewItem } from '../../view.ts'
   import { short, GENERAL } from '../messages/general.ts'
@@ -125,6 +126,7 @@
       onpaste={(event) => handlePaste(event, (items) => add(items, text))}
       data-add
       {@attach attachInput}
+      {@attach refuseHugeText((words) => controls.showToast(words))}
       {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there">

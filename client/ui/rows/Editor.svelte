@@ -8,6 +8,7 @@
   import { showCaret } from './caret.ts'
   import { mapCaret } from './map-caret.ts'
   import { handlePaste } from '../browser/paste.ts'
+  import { refuseHugeText } from '../browser/size-guard.ts'
   import { itemsOf } from '../../text/pasted.ts'
 
   interface Props {
@@ -212,6 +213,7 @@
     onpaste={(event) => handlePaste(event, (items) => controls.pasteItems(items))}
     {onblur}
     {@attach attachInput}
+    {@attach refuseHugeText((words) => controls.showToast(words))}
     {@attach watchComposition}
     {@attach keepCaret}
     {@attach takeFocus}
