@@ -1,9 +1,8 @@
 /** Converts the visible sheets of an Excel workbook to tab-separated text. */
-import { strToU8, zipSync } from 'fflate'
 import { LINES_MAX } from '../text/size.ts'
 import { FILE_BYTES, ImportError, type FileText } from './file-text.ts'
 import { findTags, parseRelationships, readPart } from './office-parts.ts'
-import type { Zip } from './zip.ts'
+import { zipUncompressed, type Zip } from './zip.ts'
 
 export const WORKBOOK_PART = 'xl/workbook.xml'
 const RELATIONSHIPS_PART = 'xl/_rels/workbook.xml.rels'
@@ -20,7 +19,7 @@ export async function readWorkbook(file: string, zip: Zip): Promise<readonly Fil
     const part = worksheets.get(id)
     return part === undefined || state !== 'visible' ? [] : [{ part, number: at + 1 }]
   })
-  const parts = { [WORKBOOK_PART]: workbook, [RELATIONSHIPS_PART]: relationships } as Record<string, string>
+  const parts: Record<string, string> = { [WORKBOOK_PART]: workbook, [RELATIONSHIPS_PART]: relationships }
   for (const { part } of visible) {
     parts[part] = await readPart(zip, part)
     checkSheetSize(parts[part])
@@ -30,10 +29,10 @@ export async function readWorkbook(file: string, zip: Zip): Promise<readonly Fil
     if (zip.find(part) !== undefined) parts[part] = await readPart(zip, part)
   }
   // The reader would inflate large parts in a blob: worker, which the Content Security Policy forbids. It gets them uncompressed.
-  const stored = zipSync(Object.fromEntries(Object.entries(parts).map(([part, xml]) => [part, strToU8(xml)])), { level: 0 })
+  const stored = zipUncompressed(parts)
   const { default: readSheets } = await import('read-excel-file/universal').catch(() => Promise.reject(new ImportError('failed')))
   const options = { trim: true, sheets: visible.map(({ number }) => number) }
-  const sheets = (await readSheets(new Blob([stored]), options))
+  const sheets = (await readSheets(stored, options))
     .map(({ sheet, data }) => ({ sheet, text: toText(data) }))
     .filter(({ text }) => text !== '')
   return sheets.map(({ sheet, text }) => ({ file: sheets.length === 1 ? file : `${sheet}.xlsx`, text: `sep=\t\n${text}` }))

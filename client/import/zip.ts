@@ -2,7 +2,7 @@
  * Reads single entries of a zip file (PKWARE's APPNOTE.TXT, 4.3). fflate's own readers need the whole file in memory or trust the declared
  * sizes, but an export with photos may have gigabytes, and a declared size may be false.
  */
-import { Inflate } from 'fflate'
+import { Inflate, strToU8, zipSync } from 'fflate'
 import { ImportError, type ByteBudget } from './file-text.ts'
 import { guessLegacyEncoding } from './legacy-encodings.ts'
 
@@ -106,6 +106,11 @@ export class Zip {
     }
     return this.#cache.bytes.subarray(from - this.#cache.from, from - this.#cache.from + length)
   }
+}
+
+/** `files` maps paths to their text. */
+export function zipUncompressed(files: Readonly<Record<string, string>>): Blob {
+  return new Blob([zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])), { level: 0 })])
 }
 
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
