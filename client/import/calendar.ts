@@ -1,5 +1,6 @@
 /** Reads tasks from an iCalendar file (RFC 5545), as exported by Apple Reminders, Nextcloud, Thunderbird and others. */
 import { clean, cleanLine } from '../text/clean.ts'
+import { isDate } from '../text/done-words.ts'
 import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
 
 interface CalendarLine {
@@ -65,12 +66,15 @@ function tasksOf(lines: readonly CalendarLine[]): readonly CalendarTask[] {
       list: '',
       place: place === '' ? null : Number(place),
       text,
-      done: status === 'COMPLETED' || valueOf('COMPLETED') !== '' || valueOf('PERCENT-COMPLETE').trim() === '100',
+      // A task that was reopened may keep its completion date, so the status wins.
+      done: status === '' ? isCompletion(valueOf('COMPLETED')) || valueOf('PERCENT-COMPLETE').trim() === '100' : status === 'COMPLETED',
       repeats: valueOf('RRULE') !== '',
       isOneTime: valueOf('RECURRENCE-ID') !== '',
     },
   ]
 }
+
+const isCompletion = (value: string): boolean => isDate(value.trim().replace(/^(\d{4})(\d\d)(\d\d)/, '$1-$2-$3'))
 
 /** Unescapes a TEXT value (RFC 5545, 3.3.11). */
 function unescapeText(value: string): string {

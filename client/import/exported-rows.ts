@@ -1,7 +1,9 @@
 /** Reads CSV exports of known list apps, whose columns also describe lists, subtasks and task types. */
 import type { ImportedList } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
-import { byListName, fieldsOf, keyOf } from './records.ts'
+import { fieldsOf, keyOf } from './fields.ts'
+import { byListName, withDistinctNames } from './record-lists.ts'
+import { doneStateOf, isDeleted } from './record-state.ts'
 
 /** A row's cells, keyed by column name. */
 type Row = Readonly<Record<string, string>>
@@ -29,7 +31,11 @@ export function listsInRows(rows: readonly (readonly string[])[]): readonly Impo
     .slice(at + 1)
     .map((row): Row => Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
     .filter(isTask)
-  return byListName(tasks.map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))).filter(({ lines }) => lines.length > 0)
+    .map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))
+  const lists = withDistinctNames(byListName(tasks))
+  return tasks.some((task) => !isDeleted(task) && doneStateOf(task).source === 'unclear')
+    ? lists.map((list) => ({ ...list, uncertain: true }))
+    : lists
 }
 
 /** Todoist exports also contain settings and comment rows, which are skipped. Sections are imported as ordinary lines. */

@@ -1,171 +1,282 @@
 /**
- * Reads lists from records exported by other apps, as JSON or table rows. Apps use similar field names: "list_id", "idList" and "List ID"
- * all identify a task's list.
+ * Finds the lists in JSON that another app exported. A record that contains tasks is a list, at any depth. Containers and metadata are
+ * never items, and a list is marked as uncertain if the file gives too little evidence for its items or ticks.
  */
-import { clean, cleanLine } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
-import { isDoneHeader, DONE_VALUE } from '../text/done-words.ts'
-import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
+import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
+import { byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ListRecord, type NestedList } from './record-lists.ts'
+import { doneStateOf, isDeleted } from './record-state.ts'
+import { asLines, type ImportedList } from './types.ts'
 
-/** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
-export type Fields = ReadonlyMap<string, unknown>
+/** A field that holds several records. `label` is its name as written, and `key` its normalized name. */
+interface Collection {
+  readonly label: string
+  readonly key: string
+  readonly values: readonly unknown[]
+  readonly records: readonly Fields[]
+}
 
-const TEXT = ['text', 'title', 'content', 'cardname', 'name', 'summary', 'displayname', 'subject', 'task', 'item', 'todo', 'description']
-const NAME = ['title', 'name', 'displayname']
-/** Fields that mark a record as deleted. `closed` means archived on a board. */
-const DELETED = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled']
-const ID = ['id', 'taskid', 'globaltaskid', 'cardid']
-const PARENT = ['parent', 'parentid', 'parentglobaltaskid']
-const POSITION = ['position', 'pos', 'childorder', 'itemorder', 'order']
-const REPEATS = ['repeat', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
-const LIST = ['idlist', 'listname', 'listid', 'projectid', 'categoryid', 'list']
-const LISTS = ['lists', 'tasklists', 'projects', 'categories', 'category']
-const TASKS = ['items', 'listcontent', 'tasks', 'task', 'todos', 'cards', 'reminders', 'value', 'results', 'data']
-/** Fields that hold nested subtasks. */
-const SUBTASKS = ['subtasks', 'checklistitems', 'checklist', 'steps', 'children', 'items']
-const WRAPPERS = ['data', 'models', 'attributes']
+/** A member of a collection, with the lists found in it. */
+interface Member {
+  readonly value: unknown
+  readonly fields: Fields
+  readonly lists: readonly NestedList[]
+}
+
+interface Scope {
+  /** The name for tasks that belong to no other list, and the name of the record around that list. */
+  readonly name: string
+  readonly folder: string
+  /** The way here led through a field whose name says nothing about tasks. */
+  readonly isGuessed: boolean
+  /** Every textual id in the file. A string among them refers to a record and is not an item. */
+  readonly ids: ReadonlySet<string>
+  /** Tasks that an enclosing record holds. Boards repeat them in their columns. */
+  readonly taken: ReadonlySet<string>
+}
+
+/** Names of collections that hold nothing but tasks. */
+const TASKS = ['cards', 'tasks', 'task', 'todos', 'listcontent', 'listitems']
+/** Names of collections that may hold tasks or lists. The first one that a record has is its main collection. */
+const CONTENTS = [...TASKS, 'items', 'reminders', 'issues', 'entries', 'list', 'value', 'results', 'result', 'data']
+const TASKS_SUFFIX = /(?:items|tasks|todos|list)$/
+/** Kinds of containers that tasks refer to by id, in order of preference. */
+const LIST_KINDS = ['list', 'project', 'category', 'calendar', 'stack', 'column', 'board', 'folder']
+const CONTAINERS =
+  /(?:lists|projects|categories|calendars|boards|folders)$|^(?:project|category|board|(?:stack|column|bucket|section|group|swimlane|lane|area|space|namespace|workspace)s)$/
+const METADATA =
+  /(?:labels?|tags?|users?|members?|assignees?|owners?|collaborators|followers|accounts|(?<!re)views|filters?|smartlists|attachments|files|comments|annotations|settings|preferences|prefs|config|templates|customfields)$|^(?:notes|actions|activities|history|rewards|related.*|dependencies)$|archive|trash|deleted/
+/** Values of a record's `type` that say that it is not a task. */
+const OTHER_TYPE =
+  /^(?:label|tag|user|filter|view|attachment|setting|comment|reward|bucket|project|list|folder|board|tasks#task(?:s|list))$/i
+/** Fields that, in a record with an id and no done state, describe a filter, user, file, label or project. */
+const OTHER_FIELDS = ['filters', 'filter', 'query', 'email', 'username', 'mimetype', 'filename', 'color', 'hexcolor']
+/** Fields that a hand-written item may have. Any other field may be a done state under an unknown name. */
+const PLAIN_FIELD = /^(?:id|type|text|title|name|content|task|item|todo|description|notes?|amount|quantity|qty|unit|due(?:date)?|list)$/
+const TASK_REFERENCE = ['taskid', 'cardid', 'idcard', 'itemid']
+const CHECKLIST_REFERENCE = ['checklistid', 'tasklistid']
 
 /** The lists in a JSON text. Returns none if the JSON is invalid. */
 export function listsInRecords(json: string): readonly ImportedList[] {
   try {
     const value = JSON.parse(json) as unknown
-    if (Array.isArray(value)) return listsInArray(value)
-    const lists = listsOf(fieldsOf(value))
-    const named = Object.entries(value as object)
-    // Fall back to an object that maps list names to arrays.
-    return lists.some(({ lines }) => lines.length > 0) || !named.every(([, list]) => Array.isArray(list))
-      ? lists
-      : named.flatMap(([name, list]) => listsInArray(list as unknown[], name))
+    const ids = new Set(Array.from(json.matchAll(/"(?:_?id|uuid)"\s*:\s*"([^"]+)"/g), ([, id = '']) => id))
+    const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set() }
+    const root = collectionOf('data', value, scope)
+    const lists = root === null ? listsInRecord(value, scope) : listsInCollection(root, [], scope)
+    return withDistinctNames(lists.length === 0 ? asSingleTask(fieldsOf(value)) : lists)
   } catch {
     return []
   }
 }
 
-export const keyOf = (name: string): string => name.toLowerCase().replaceAll(/\(.*\)|[^\p{L}\p{So}]/gu, '')
-
-export function fieldsOf(value: unknown): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return new Map()
-  const fields = new Map<string, unknown>(Object.entries(value).map(([name, field]) => [keyOf(name), field]))
-  return new Map([...WRAPPERS.flatMap((name) => [...fieldsOf(fields.get(name))]), ...fields])
+/** A list with the task that a JSON text describes. Returns none if the text is anything but one task. */
+export function singleTaskIn(json: string): readonly ImportedList[] {
+  try {
+    return asSingleTask(fieldsOf(JSON.parse(json)))
+  } catch {
+    return []
+  }
 }
 
-function listsOf(fields: Fields): readonly ImportedList[] {
-  const [name, texts] = [cleanLine(textField(fields, NAME)), textsIn(fields)]
-  const [lists, tasks] = [arrayField(fields, LISTS), arrayField(fields, TASKS)]
+function asSingleTask(fields: Fields): readonly NestedList[] {
+  const isTask = /flag|status/.test(doneStateOf(fields).source) && !TASKS.some((key) => valuesIn(fields.get(key)) !== null)
+  return isTask ? byListName([fields]) : []
+}
+
+function collectionOf(label: string, value: unknown, { ids }: Scope): Collection | null {
+  const key = keyOf(label)
+  // Some apps wrap each collection in an object.
+  const inner = isRecord(value) && (TASKS.includes(key) || CONTAINERS.test(key)) ? valuesIn(value['items'] ?? value['entities']) : null
+  const values = (inner ?? valuesIn(value))?.filter((one) => isRecord(one) || (typeof one === 'string' && !ids.has(one)))
+  if (values === undefined) return null
+  return { label, key, values, records: values.map((one) => (typeof one === 'string' ? new Map([['text', one]]) : fieldsOf(one))) }
+}
+
+/** The lists in a record: its own tasks, then the lists at any depth below it. `label` names a record that has no name of its own. */
+function listsInRecord(value: unknown, outer: Scope, label = ''): readonly NestedList[] {
+  const fields = fieldsOf(value)
   if (isDeleted(fields)) return []
-  if (texts !== null) return [{ name, lines: asLines(texts.flatMap(itemsOf)) }]
-  if (lists !== null && tasks !== null) return byList(lists.map(fieldsOf), [...tasks.map(fieldsOf), ...separateSubtasks(fields)])
-  return listsInArray(lists ?? tasks ?? [], name)
+  const name = nameOf(fields) || label
+  const scope = name === '' ? outer : { ...outer, name, folder: outer.name }
+  const texts = textsIn(fields)
+  if (texts !== null) return [{ name, folder: scope.folder, lines: asLines(texts.flatMap(itemsOf)) }]
+  const entries = entriesOf(value)
+  const parts = entries
+    .filter(([key]) => !METADATA.test(keyOf(key)))
+    .map(([key, field]) => ({ key, field, collection: collectionOf(key, field, scope) }))
+  const collections = parts.flatMap(({ collection }) => collection ?? [])
+  const main = CONTENTS.flatMap((key) => collections.filter((one) => one.key === key)).find(hasTexts)
+  const others = collections.filter((one) => one !== main && !(main !== undefined && belongsToTasks(one)))
+  const inner = { ...scope, taken: new Set([...scope.taken, ...(main?.records.filter(idOf).map(identityOf) ?? [])]) }
+  // A hand-written file may map list names to arrays.
+  const isMap = entries.every(([, field]) => Array.isArray(field)) && !main?.values.some(isRecord)
+  const below = others.map((one) => listsInOther(one, inner, isMap))
+  const objects = parts.flatMap(({ key, field, collection }) => {
+    if (collection !== null || !isRecord(field)) return []
+    const isKnown = CONTENTS.includes(keyOf(key)) || CONTAINERS.test(keyOf(key))
+    return listsInRecord(field, { ...inner, isGuessed: inner.isGuessed || !isKnown }, isKnown ? '' : key)
+  })
+  const lists = [...(main === undefined ? [] : listsInCollection(main, collections, scope)), ...below.flat(), ...objects]
+  const unread = others.filter((one, at) => below[at]!.length === 0 && !CONTAINERS.test(one.key)).flatMap(({ values }) => values)
+  const unreadCount = unread.filter((one) => textOf(fieldsOf(one)) !== '').length
+  return unreadCount > lists.reduce((sum, { lines }) => sum + lines.length, 0) ? lists.map(asUncertain) : lists
 }
 
 /** The texts of a chat export or a Google Keep note (whose `tasks` are only reminders). Null for any other record. */
 function textsIn(fields: Fields): readonly string[] | null {
   const note = fields.get('textcontent')
   if (typeof note === 'string' && !fields.has('listcontent')) return [note]
-  return arrayField(fields, ['messages'])?.map((message) => textField(fieldsOf(message), ['text', 'content'])) ?? null
+  const messages = fields.get('messages')
+  if (!Array.isArray(messages) || TASKS.some((key) => fields.has(key))) return null
+  return messages.map((message) => textField(fieldsOf(message), ['text', 'content']))
 }
 
-/** Reads an array that may mix lists and tasks. `name` names the list formed by the loose tasks. */
-function listsInArray(values: readonly unknown[], name = ''): readonly ImportedList[] {
-  const all = values.map((value) => (typeof value === 'string' ? new Map([['text', value]]) : fieldsOf(value)))
-  const hasState = (fields: Fields): boolean => statesIn(fields).length > 0
-  const lists = all.filter((fields) => isList(fields) && !hasState(fields))
-  // When the array contains lists, a record without a done state is an empty list, not a task.
-  const tasks = lists.length === 0 ? all : all.filter(hasState)
-  return [...byListName(tasks).map((list) => ({ ...list, name: list.name || name })), ...lists.flatMap(listsOf)]
+/** The lists in a collection beside the main one. Its members are tasks only if its name or their done states say so. */
+function listsInOther(collection: Collection, scope: Scope, isMap: boolean): readonly NestedList[] {
+  const { key, label, values, records } = collection
+  if (CONTAINERS.test(key)) {
+    const folderOf = folderLookup(records)
+    return values.flatMap((one, at) => listsInRecord(one, { ...scope, name: folderOf(records[at]!) || scope.name }))
+  }
+  if (isMap || TASKS_SUFFIX.test(key) || records.some(hasKnownState)) {
+    const name = scope.name !== '' && scope.taken.size === 0 && !isMap ? scope.name : label
+    return listsInCollection(collection, [], { ...scope, name, folder: name === label ? scope.name : scope.folder })
+  }
+  return values.flatMap((one) => listsInRecord(one, { ...scope, isGuessed: true }))
 }
 
-/** Also checks `kind`, because Google Tasks saves an empty list without `items`. */
-const isList = (fields: Fields): boolean =>
-  arrayField(fields, TASKS) !== null || textsIn(fields) !== null || /^tasks#task(?:s|List)$/.test(String(fields.get('kind')))
-
-/** Groups tasks by their optional list name field. */
-export function byListName(records: readonly Fields[]): readonly ImportedList[] {
-  const nameOf = (fields: Fields): string => idField(fields, ['listname', 'list'])
-  const names = new Set(records.map(nameOf).filter((name) => name !== ''))
-  return byList(
-    Array.from(names, (name) => fieldsOf({ id: name, name })),
-    records.map((fields) => new Map([...fields, ['idlist', nameOf(fields)]])),
+/** The lists in a collection that may mix tasks and lists. `siblings` may hold the lists that the tasks refer to, and their subtasks. */
+function listsInCollection({ key, values, records }: Collection, siblings: readonly Collection[], scope: Scope): readonly NestedList[] {
+  const holdsOnlyTasks = TASKS.includes(key)
+  const folderOf = folderLookup(records)
+  const members = records.map((fields, at): Member => {
+    const inner = { ...scope, name: folderOf(fields) || scope.name }
+    const lists = mayBeList(fields, holdsOnlyTasks) ? listsInRecord(withoutSubtasks(values[at]), inner) : []
+    // With a done state, the record could also be a task with subtasks.
+    return { fields, value: values[at], lists: lists.length > 0 && hasState(fields) ? lists.map(asUncertain) : lists }
+  })
+  const [containers, loose] = [members.filter(isList), members.filter((one) => !isList(one) && !isOtherRecord(one.fields, holdsOnlyTasks))]
+  // Among lists, a record that does not look like a task is an empty list.
+  const isTask = ({ fields, value }: Member): boolean =>
+    containers.length === 0 || typeof value === 'string' || (hasState(fields) && !fields.has('tasks'))
+  const tasks = loose.filter(isTask).flatMap(({ fields }) => (scope.taken.has(identityOf(fields)) ? [] : [fields]))
+  const nested = containers.flatMap(({ lists }) => lists)
+  const isMostlySkipped = loose.filter((one) => !isTask(one)).length > containers.length
+  const own = joinToLists([...tasks, ...separateSubtasks(tasks, siblings)], siblings).map((list) =>
+    list.name === '' ? { ...list, name: scope.name, folder: scope.folder } : { ...list, folder: list.folder || scope.name },
   )
+  return [...(isUncertain(tasks, scope) ? own.map(asUncertain) : own), ...(isMostlySkipped ? nested.map(asUncertain) : nested)]
 }
 
-/** Joins tasks to lists by id, for exports that store them in separate arrays. */
-function byList(lists: readonly Fields[], records: readonly Fields[]): readonly ImportedList[] {
-  const tasksByList = new Map<string, Task[]>([['', []], ...lists.map((list): [string, Task[]] => [idField(list, ID), []])])
-  const listOf = new Map<string, string>()
-  for (const task of inOrder(records.flatMap(tasksOf))) {
-    // In some apps a subtask has no list id, so it inherits its parent's.
-    const list = task.list || (listOf.get(task.parent) ?? '')
-    listOf.set(task.id, list)
-    tasksByList.get(tasksByList.has(list) ? list : '')!.push(task)
+const isList = ({ fields, lists }: Member): boolean => lists.length > 0 || isEmptyList(fields)
+const hasTexts = ({ records }: Collection): boolean =>
+  records.some((fields) => textOf(fields) !== '' || CONTENTS.some((key) => Array.isArray(fields.get(key))))
+const hasState = (fields: Fields): boolean => doneStateOf(fields).source !== 'none'
+const hasKnownState = (fields: Fields): boolean => textOf(fields) !== '' && !/none|unclear/.test(doneStateOf(fields).source)
+const identityOf = (fields: Fields): string => `${idOf(fields)}\n${textOf(fields)}`
+const asUncertain = (list: NestedList): NestedList => ({ ...list, uncertain: true })
+
+/** A project may have a done state, too. Unlike a task with subtasks, it calls its contents tasks. */
+function mayBeList(fields: Fields, isAmongTasks: boolean): boolean {
+  if (![...fields.values()].some((field) => typeof field === 'object' && field !== null)) return fields.has('textcontent')
+  if (!hasState(fields)) return true
+  return !isAmongTasks && [...fields.keys()].some((key) => TASKS.includes(key) || CONTAINERS.test(key))
+}
+
+/** Subtasks do not make their task a list. */
+function withoutSubtasks(value: unknown): unknown {
+  return Object.fromEntries(entriesOf(value).filter(([name]) => !SUBTASKS.includes(keyOf(name)) || CONTENTS.includes(keyOf(name))))
+}
+
+/** Whether a record has a field for tasks, even an empty or null one. A task may have such a field for its subtasks. */
+function isEmptyList(fields: Fields): boolean {
+  const keys = hasState(fields) ? ['cards', 'todos'] : [...TASKS, 'items', 'lists', 'projects', 'stacks', 'columns']
+  return keys.some((key) => fields.get(key) === null || Array.isArray(fields.get(key)))
+}
+
+function isOtherRecord(fields: Fields, isAmongTasks: boolean): boolean {
+  if (hasState(fields)) return false
+  if (OTHER_TYPE.test(idField(fields, ['type', 'kind', 'resourcetype']))) return true
+  return !isAmongTasks && idOf(fields) !== '' && OTHER_FIELDS.some((name) => fields.has(name))
+}
+
+/** Whether many records have no text, a status is not understood, or nothing shows that the records are tasks. */
+function isUncertain(tasks: readonly Fields[], { isGuessed }: Scope): boolean {
+  const present = tasks.filter((fields) => !isDeleted(fields))
+  const sources = new Set(present.map((fields) => doneStateOf(fields).source))
+  if (sources.has('unclear') || present.filter((fields) => textOf(fields) === '').length * 2 >= present.length) return true
+  if ([...sources].some((source) => source !== 'none')) return false
+  return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key)))
+}
+
+/** Groups tasks by the sibling collection whose ids they refer to, or else by the list names that they carry. */
+function joinToLists(tasks: readonly Fields[], siblings: readonly Collection[]): readonly NestedList[] {
+  for (const kind of LIST_KINDS) {
+    const candidates = siblings.filter(({ key }) => CONTAINERS.test(key) && key.includes(kind.replace(/y$/, '')) && key !== 'checklists')
+    for (const { records } of candidates) {
+      const ids = new Set(records.map(idOf).filter((id) => id !== ''))
+      if (!tasks.some((task) => ids.has(referenceTo(kind, task)))) continue
+      const folderOf = folderLookup([
+        ...siblings.filter(({ key }) => /^(?:folders|boards)$/.test(key)).flatMap((one) => one.records),
+        ...records,
+      ])
+      const listOf = (list: Fields): ListRecord => ({
+        id: idOf(list),
+        name: nameOf(list),
+        folder: folderOf(list),
+        isDeleted: isDeleted(list),
+      })
+      return byList(records.map(listOf), tasks, (task) => referenceTo(kind, task))
+    }
   }
-  const known = lists.flatMap((list) => (isDeleted(list) ? [] : [{ name: cleanLine(textField(list, NAME)), id: idField(list, ID) }]))
-  return [...known, { name: '', id: '' }].map(({ name, id }) => ({ name, lines: asLines(tasksByList.get(id) ?? []) }))
+  return byListName(tasks)
 }
 
-/** Subtasks stored apart from their tasks: Wunderlist's refer to a task id, and Trello's are in checklists. */
-function separateSubtasks(fields: Fields): readonly Fields[] {
-  const all = (name: string, within = fields): readonly Fields[] =>
-    (arrayField(within, [name]) ?? []).map(fieldsOf).toSorted((a, b) => Number(idField(a, POSITION)) - Number(idField(b, POSITION)))
-  // Positions are per checklist, so subtasks are sorted here and their position is cleared.
-  const withParent = (parent: unknown, part: Fields): Fields => new Map([...part, ['parent', parent], ['id', ''], ['pos', '']])
-  const deletedIds = new Set(
-    (arrayField(fields, TASKS) ?? []).map(fieldsOf).flatMap((task) => (isDeleted(task) ? [idField(task, ID)] : [])),
-  )
-  return [
-    ...all('subtasks').map((part) => withParent(part.get('taskid'), part)),
-    ...all('checklists').flatMap((checklist) => all('checkitems', checklist).map((part) => withParent(checklist.get('idcard'), part))),
-  ].filter((part) => !deletedIds.has(idField(part, PARENT)))
+/** The id of the list, project or other container that a task refers to, directly or in a nested record. */
+function referenceTo(kind: string, task: Fields): string {
+  const names = [`id${kind}`, `${kind}id`, kind]
+  const nested = (): readonly string[] => [...task.values()].flat().map((field) => idField(fieldsOf(field), names))
+  return idField(task, names) || idOf(fieldsOf(task.get(kind))) || (nested().find((id) => id !== '') ?? '')
 }
 
-/** The task, followed by its nested subtasks. */
-function tasksOf(fields: Fields): readonly Task[] {
-  const text = clean(textField(fields, TEXT))
-  if (text === '' || isDeleted(fields)) return []
-  const place = idField(fields, POSITION)
-  const task: Task = {
-    id: idField(fields, ID),
-    parent: idField(fields, PARENT),
-    list: idField(fields, LIST),
-    place: place === '' ? null : Number.isNaN(Number(place)) ? place : Number(place),
-    text,
-    // TickTick uses status 2 for completed tasks.
-    done: statesIn(fields).some((state) => DONE_VALUE.test(state)) || Number(fields.get('status')) === 2,
-    repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
+/** Looks up the name of the container among `records` that a list refers to as its parent. */
+function folderLookup(records: readonly Fields[]): (list: Fields) => string {
+  // The first record wins, because folders and lists may count their ids separately.
+  const byId = new Map(records.toReversed().map((fields) => [idOf(fields), fields]))
+  return (list) => {
+    const id = idField(list, ['folderid', 'boardid', 'parentprojectid', 'parentid'])
+    const parent = id === '' ? undefined : byId.get(id)
+    return parent === undefined || parent === list ? '' : nameOf(parent)
   }
-  const steps = (arrayField(fields, SUBTASKS) ?? []).flatMap((step) => tasksOf(fieldsOf(step)))
-  return [task, ...steps.map((step) => (step.parent === '' ? { ...step, parent: task.id } : step))]
 }
 
-/** The values of all fields that may hold a done state. Trello's is `duecomplete`. */
-function statesIn(fields: Fields): readonly string[] {
-  return [...fields].flatMap(([name, state]) => (isDoneHeader(name) || name === 'duecomplete' ? [String(state)] : []))
-}
+/** Whether a collection's records are parts of tasks, such as subtasks or checklists. */
+const belongsToTasks = ({ key, records }: Collection): boolean =>
+  (SUBTASKS.includes(key) || key.endsWith('lists')) &&
+  records.some((fields) => idField(fields, [...TASK_REFERENCE, ...CHECKLIST_REFERENCE]) !== '')
 
-/** TickTick uses status -1 for abandoned tasks. */
-const isDeleted = (fields: Fields): boolean =>
-  DELETED.some((name) => /^(?:true|yes)$/i.test(String(fields.get(name)))) ||
-  /^(?:deleted|cancell?ed|-1)$/i.test(String(fields.get('status')))
-
-/** The first of the named fields that is set, as a string, so that numeric and string ids compare equal. */
-function idField(fields: Fields, names: readonly string[]): string {
-  for (const name of names) {
-    const id = fields.get(name)
-    if (typeof id === 'number' || (typeof id === 'string' && id !== '')) return String(id)
-  }
-  return ''
-}
-
-/** The text in the first of the named fields that is set. Telegram stores a text with links as an array of parts. */
-function textField(fields: Fields, names: readonly string[]): string {
-  const found = names.map((name) => fields.get(name)).find((value) => (typeof value === 'string' && value !== '') || Array.isArray(value))
-  if (typeof found === 'string') return found
-  const parts = (found ?? []) as readonly unknown[]
-  return parts.map((part) => (typeof part === 'string' ? part : textField(fieldsOf(part), ['text']))).join('')
-}
-
-/** The first of the named fields that is an array. Any.do wraps arrays in an object with `items`. */
-function arrayField(fields: Fields, names: readonly string[]): readonly unknown[] | null {
-  const found = names.map((name) => fields.get(name)).map((value) => (Array.isArray(value) ? value : fieldsOf(value).get('items')))
-  return (found.find(Array.isArray) as readonly unknown[] | undefined) ?? null
+/** Subtasks that are stored apart from their tasks. Each refers to its task, or is in or refers to a checklist that does. */
+function separateSubtasks(tasks: readonly Fields[], siblings: readonly Collection[]): readonly Fields[] {
+  const sorted = (records: readonly Fields[]): readonly Fields[] =>
+    records.toSorted((a, b) => Number(idField(a, POSITION)) - Number(idField(b, POSITION)))
+  const own = new Set(tasks)
+  const related = siblings.filter((one) => belongsToTasks(one) && !one.records.some((fields) => own.has(fields)))
+  const checklists = sorted(related.filter(({ key }) => key.endsWith('lists')).flatMap(({ records }) => records))
+  const taskOfChecklist = new Map(checklists.map((checklist) => [idOf(checklist), idField(checklist, TASK_REFERENCE)]))
+  const taskOf = (part: Fields): string => idField(part, TASK_REFERENCE) || (taskOfChecklist.get(idField(part, CHECKLIST_REFERENCE)) ?? '')
+  const nestedIn = (checklist: Fields): readonly Fields[] =>
+    sorted(SUBTASKS.flatMap((key) => valuesIn(checklist.get(key)) ?? []).map(fieldsOf))
+  const parts = [
+    ...sorted(related.filter(({ key }) => SUBTASKS.includes(key)).flatMap(({ records }) => records)).map((part) => ({
+      part,
+      task: taskOf(part),
+    })),
+    ...checklists.flatMap((checklist) => nestedIn(checklist).map((part) => ({ part, task: taskOf(checklist) }))),
+  ]
+  const deleted = new Set(tasks.filter(isDeleted).map(idOf))
+  // Ids and positions of subtasks are not comparable with those of tasks or across checklists, so only the text and state are kept.
+  return parts
+    .filter(({ part, task }) => !deleted.has(task) && !isDeleted(part))
+    .map(({ part, task }) => fieldsOf({ text: textOf(part), done: doneStateOf(part).done, parent: task }))
 }

@@ -8,16 +8,23 @@ const FINISHED = [
   'готово|сделано|куплено|(?:выполнен|завершен)[оа]?|зроблено|完了|済み?|完成|已完成|購入済み?|완료|تم|مكتملة?|منجز',
 ].join('|')
 const UNFINISHED = [
-  'open|offen|to[ -]?do|pending|not started|in progress|incomplete|notstarted|needs-action|nicht begonnen|in arbeit|abierto|pendiente|en curso',
+  'to[ _-]?do|not[ _-]?(?:started|done|completed?)|in[ _-]?(?:progress|process)|needs[ _-]?action|un(?:checked|done|finished)|incomplete|waiting|doing',
+  'open|offen|pending|nicht begonnen|in arbeit|abierto|pendiente|en curso',
   'à faire|en cours|da fare|не выполнен[оа]?|未完了|未完成|غير مكتملة?',
 ].join('|')
-const STATES = 'check(?:box)?|date ?completed|completion ?date|status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние'
+const STATUS = 'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|الحالة'
+const BOXES = 'check(?:box)?|チェック|date ?completed|completion ?date'
 
 /** Matches the header of a done column, with or without spaces. A yes/no column with another header ("Organic") does not count. */
 export const DONE_COLUMN = new RegExp(
-  `^(?:(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${STATES}|状态|狀態|状態|進捗状況|ステータス|チェック|상태|الحالة)\\s*(?:[?:？]|\\(.*\\))?$`,
+  `^(?:(?:is[ _]?|% ?)?(?:${FINISHED})(?:[ _]?(?:at|on|date|am))?|${BOXES}|${STATUS})\\s*(?:[?:？]|\\(.*\\))?$`,
   'iu',
 )
+
+const STATUS_COLUMN = new RegExp(`^(?:${STATUS})\\s*(?:[?:？]|\\(.*\\))?$`, 'iu')
+
+/** Whether a done header names a state, not completion. A date below it does not say that the item is done. */
+export const isStatusHeader = (name: string): boolean => STATUS_COLUMN.test(name)
 
 const TICK = /^[✓✔☑✅][\ufe0e\ufe0f]?$/u
 
@@ -27,7 +34,8 @@ export const isDoneHeader = (name: string): boolean => DONE_COLUMN.test(name) ||
 /** Matches any of the words, after the optional emoji that planner apps put before a status. */
 const anyOf = (...words: readonly string[]): RegExp => new RegExp(`^(?:\\p{Extended_Pictographic}\\ufe0f? )?(?:${words.join('|')})$`, 'iu')
 
-const DATE = '(?:\\p{L}+,? )?(?:\\d{1,4}(?<separator>[./-])(?:\\d{1,2}|\\p{L}{3})\\k<separator>\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*'
+const DATE =
+  '(?:\\p{L}+,? )?(?:\\d{1,4}(?<separator>[./-])(?:\\d{1,2}|\\p{L}{3})\\k<separator>\\d{1,4}|(?:\\p{L}+\\.? \\d{1,2},|\\d{1,2}\\.? \\p{L}+\\.?) \\d{4}).*'
 /**
  * What programs write for "no date": a null, zeros, the year 1 or 9999, day zero of Unix (in any time zone), Excel or Windows, and
  * Outlook's year 4501.

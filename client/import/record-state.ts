@@ -1,0 +1,56 @@
+/** Decides from a record's fields whether its task is done or deleted. */
+import { DONE_VALUE, isDate, isDoneHeader, isPlaceholderDate, isStatusHeader, OPEN_VALUE } from '../text/done-words.ts'
+import { fieldsOf, idField, isRecord, type Fields } from './fields.ts'
+
+/** `none`: the record has no field for the state. `unclear`: it has a status whose meaning is unknown, so `done` is a guess. */
+export interface DoneState {
+  readonly done: boolean
+  readonly source: 'flag' | 'status' | 'progress' | 'date' | 'unclear' | 'none'
+}
+
+/** From the most explicit source to the least. The first one that a record has decides. */
+const PRECEDENCE: readonly DoneState['source'][] = ['flag', 'status', 'progress', 'date']
+const FLAG = /^(?:duecomplete|isclosed|(?:is)?crossed(?:off|out)?)$/
+const PROGRESS = /^(?:progress|percent(?:complete|done))$/
+const DONE_DATE = /^(?:(?:done|complet(?:ed|ion)|finished|closed)(?:at|on|date|time|datetime|timestamp)|date(?:completed|done|closed))$/
+/** `closed` means archived on a board. */
+const DELETED = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled', 'cancelled']
+const DELETION_DATE = ['deleted', 'deletedat', 'deletedtime', 'deletiondate', 'datedeleted', 'trashedat', 'datetrashed']
+/** Unix time in seconds or a smaller unit, or an ISO 8601 date without separators. */
+const TIMESTAMP = /^(?:[1-9]\d{8,}(?:\.\d+)?|2\d{7}(?:T\d{6}Z?)?)$/
+
+export function doneStateOf(fields: Fields): DoneState {
+  const states = [...fields].flatMap(([name, value]) => stateIn(name, value) ?? [])
+  const source = PRECEDENCE.find((one) => states.some((state) => state.source === one))
+  const done = states.some((state) => state.source === source && state.done)
+  // Apps number their statuses differently.
+  const isUnclear = states.some((state) => state.source === 'unclear') || typeof fields.get('status') === 'number'
+  return { done, source: isUnclear && source !== 'flag' ? 'unclear' : (source ?? 'none') }
+}
+
+/** TickTick uses status -1 for abandoned tasks. */
+export const isDeleted = (fields: Fields): boolean =>
+  DELETED.some((name) => /^(?:true|yes|1)$/i.test(valueOf(fields.get(name)))) ||
+  DELETION_DATE.some((name) => isTime(valueOf(fields.get(name)))) ||
+  /^(?:deleted|cancell?ed|-1)$/i.test(valueOf(fields.get('status')))
+
+/** What one field says about the state. Null if it is another kind of field. */
+function stateIn(name: string, field: unknown): DoneState | null {
+  const source = PROGRESS.test(name) ? 'progress' : isStatusHeader(name) ? 'status' : DONE_DATE.test(name) ? 'date' : 'flag'
+  if (Array.isArray(field) || (source === 'flag' && !FLAG.test(name) && !isDoneHeader(name))) return null
+  const value = valueOf(field)
+  if (value === '' || isPlaceholderDate(value)) return { source: 'date', done: false }
+  if (isTime(value)) return isStatusHeader(name) ? { source: 'unclear', done: false } : { source: 'date', done: true }
+  if (source === 'progress' && !Number.isNaN(Number(value))) return { source, done: Number(value) === 100 || DONE_VALUE.test(value) }
+  // TickTick uses status 2 for completed tasks.
+  if (DONE_VALUE.test(value) || (source === 'status' && value === '2')) return { source, done: true }
+  return { source: OPEN_VALUE.test(value) ? source : 'unclear', done: false }
+}
+
+const isTime = (value: string): boolean => isDate(value) || TIMESTAMP.test(value)
+
+/** A field as text. Some apps store a status or a date as an object. */
+function valueOf(field: unknown): string {
+  if (isRecord(field)) return idField(fieldsOf(field), ['name', 'status', 'datetime', 'date'])
+  return typeof field === 'string' || typeof field === 'number' || typeof field === 'boolean' ? String(field).trim() : ''
+}
