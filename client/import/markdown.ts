@@ -1,7 +1,10 @@
 /** Reads lists from Markdown notes and documents. */
-import { linesIn } from '../text/clean.ts'
+import { cleanLine, linesIn } from '../text/clean.ts'
 import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
+import { keyOf, type Fields } from './fields.ts'
+import { nameOf } from './record-lists.ts'
+import { doneStateOf } from './record-state.ts'
 import type { ImportedLine, ImportedList } from './types.ts'
 
 /** A setext heading: text underlined with = or -. */
@@ -16,6 +19,8 @@ const RULE = /^\s*([-*_])(?:\s*\1){2,}\s*$/
 const ESCAPED = /\\([!-/:-@[-`{-~])/g
 /** YAML front matter, which some apps save above a note's text. */
 const FRONT_MATTER = /^\ufeff?---[ \t]*\r?\n(?!- )(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
+/** A YAML field. Its value may continue on indented lines. */
+const YAML_FIELD = /^([^\s:#][^:\n]*):(.*(?:\n[ \t].*)*)/gm
 /** Logseq writes a task's state before its text, and its properties below. */
 const LOGSEQ_STATE = /^(\s*- )(?:(DONE)|TODO|DOING|LATER|NOW) (?=\S)/gm
 const LOGSEQ_PROPERTY = /^\s+[\w-]+:: .*$/gm
@@ -54,12 +59,52 @@ interface MarkdownPart {
  * ordinary lines. In a document with entries, the surrounding prose is excluded by default.
  */
 export function listsInMarkdown(text: string): readonly ImportedList[] {
+  const task = taskInNote(text, '')
+  if (task !== null) return [{ name: '', lines: task }]
+  const title = nameOf(frontMatterOf(text))
+  const lists = listsInBody(text)
+  if (title === '' || lists.length > 1) return lists
+  // A note app's export also has notes that are only prose.
+  const isProse = !hasBoxes(text) && !hasEntries(text)
+  return lists.map((list) => ({ ...list, name: list.name || title, ...(isProse && { uncertain: true }) }))
+}
+
+/**
+ * The lines of a note whose front matter has a done state: the task, then its checklist, with its other text excluded. Null for any other
+ * note. `untitled`: the task's text if the front matter has no title.
+ */
+export function taskInNote(text: string, untitled: string): readonly ImportedLine[] | null {
+  const fields = frontMatterOf(text)
+  const { done, source } = doneStateOf(fields)
+  const title = nameOf(fields) || untitled
+  // A status above a list describes the list.
+  if (title === '' || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) return null
+  const hasChecklist = hasBoxes(text)
+  const body = listsInBody(text).flatMap(({ lines }) => lines)
+  return [{ text: title, done, heading: false }, ...body.map((line) => ({ ...line, heading: line.heading || !hasChecklist }))]
+}
+
+/** The top-level fields of the front matter that have a scalar value. */
+function frontMatterOf(text: string): Fields {
+  const fields = (FRONT_MATTER.exec(text)?.[0] ?? '').replaceAll('\r', '').matchAll(YAML_FIELD)
+  return new Map(Array.from(fields, ([, name = '', value = '']) => [keyOf(name), scalarOf(value)]))
+}
+
+/** Unfolds and unquotes a YAML scalar. */
+function scalarOf(value: string): string {
+  const line = cleanLine(value.replace(/^\s*[>|][+-]?\n/, ''))
+  if (/^'.*'$/.test(line)) return line.slice(1, -1).replaceAll("''", "'")
+  return /^".*"$/.test(line) ? line.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') : line
+}
+
+function listsInBody(text: string): readonly ImportedList[] {
   return listsInLines(text).map(({ name, lines }) => ({
     name: withoutFormatting(name),
     lines: lines.map((line) => ({ ...line, text: withoutFormatting(line.text) })),
   }))
 }
 
+const hasEntries = (text: string): boolean => linesIn(text.replace(FRONT_MATTER, '')).some((line) => ENTRY.test(line))
 export const hasBoxes = (text: string): boolean => linesIn(text).some(hasBox)
 const hasBox = (line: string): boolean => typeof readMark(line.trim())?.done === 'boolean'
 
@@ -107,12 +152,12 @@ function listOf(parts: readonly MarkdownPart[]): ImportedList {
 }
 
 function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
-  const hasEntries = lines.some((line) => ENTRY.test(line))
+  const isList = lines.some((line) => ENTRY.test(line))
   const parts: MarkdownPart[] = []
   for (const line of lines) {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
-    const is = heading !== null ? 'heading' : !hasEntries || ENTRY.test(line) || (/^\S/.test(line) && hasBox(line)) ? 'entries' : 'words'
+    const is = heading !== null ? 'heading' : !isList || ENTRY.test(line) || (/^\S/.test(line) && hasBox(line)) ? 'entries' : 'words'
     // An indented line below an entry continues that entry.
     if (is === 'words' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
     else if (is !== 'heading' && last?.is === is) last.lines.push(line)
@@ -122,7 +167,7 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
 }
 
 function linesOf({ lines, is }: MarkdownPart, heading: boolean): readonly ImportedLine[] {
-  const content = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/\s+#+\s*$/, '')) : lines
+  const content = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '')) : lines
   return itemsOf(content.join('\n')).map(({ text, done }) => {
     return { text: text.replaceAll(BREAK, '\n'), done, heading }
   })

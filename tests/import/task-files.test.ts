@@ -1,0 +1,62 @@
+/** Tests importing files that hold one task each. */
+import { expect, test } from 'vitest'
+import { listsInMarkdown } from '../../client/import/markdown.ts'
+import { mergeTaskFiles } from '../../client/import/task-files.ts'
+import { asNewLists, preview } from './preview.ts'
+
+const note = (fields: string, body = ''): string => `---\n${fields}\ncreated: 2026-03-01 09:00:00Z\n---\n\n${body}`
+const todo = (title: string, done: string, body = '', folder = '') => ({
+  file: `${title}.md`,
+  text: note(`title: ${title}\ncompleted?: ${done}`, body),
+  folder,
+})
+const imported = (...files: readonly { file: string; text: string; folder?: string }[]): readonly string[] =>
+  mergeTaskFiles(files).flatMap(({ file, text }) => asNewLists(text, file))
+
+test('notes with a done state in their front matter become one list, with their checklists but not their prose', () => {
+  const files = [
+    todo('Collect the coat', 'no', 'The ticket is in the drawer.\n'),
+    todo('Post the parcel', 'yes'),
+    todo('Pack', 'no', '- [x] Tent\n'),
+  ]
+  const wanted = ['List: Collect the coat | ✓Post the parcel | Pack | ✓Tent']
+  expect(imported(...files)).toEqual(wanted)
+  expect(imported(...files.map((one) => ({ ...one, text: `\ufeff${one.text.replaceAll('\n', '\r\n')}` })))).toEqual(wanted)
+})
+
+test('each folder of one-task files becomes a list, and other notes stay lists of their own', () => {
+  const shop = { file: 'a.md', text: note('title: Shop\nstatus: open', '- Rye\n'), folder: 'Home/Todo' }
+  const files = [todo('Hedge', 'no', '', 'Home/Todo'), shop, todo('Mail', 'no', '', 'Work/Todo'), todo('Pond', 'yes', '', 'Home/Todo')]
+  expect(imported(...files)).toEqual(['Home / Todo: Hedge | ✓Pond', 'Shop: Rye', 'Work / Todo: Mail'])
+})
+
+test.each([
+  ["title: 'Kim''s: coat'\ncompleted?: yes", "✓Kim's: coat"],
+  ['title: "A \\"big\\" tent"\ndone: false', 'A "big" tent'],
+  ['title: >-\n  A long\n  title\nstatus: done\ntags:\n  - home', '✓A long title'],
+  ['status: open\ncompletedDate: 2026-03-01', 'Named by its file'],
+])('the front matter %j gives the item %s', (fields, item) => {
+  expect(imported({ file: 'Named by its file.md', text: note(fields) })).toEqual([`List: ${item}`])
+})
+
+test('a to-do’s prose is excluded, and a note that is only prose is uncertain', () => {
+  expect(preview(todo('Coat', 'no', 'In the drawer.').text, 'Coat.md')).toBe('Coat | (In the drawer.)')
+  expect(listsInMarkdown(note('title: Diary', 'It rained.'))).toMatchObject([{ name: 'Diary', uncertain: true }])
+})
+
+const calendar = (...lines: readonly string[]): string =>
+  ['BEGIN:VCALENDAR', 'BEGIN:VTODO', ...lines, 'END:VTODO', 'END:VCALENDAR'].join('\r\n')
+
+test('calendar and JSON files with one task each become one list, but lists with one item do not', () => {
+  const tent = { file: 'Trip.ics', text: calendar('SUMMARY:Tent') }
+  expect(imported(tent, { file: '2.ics', text: calendar('SUMMARY:Rope', 'STATUS:COMPLETED') })).toEqual(['List: Tent | ✓Rope'])
+  expect(imported(tent)).toEqual(['Trip: Tent'])
+  const [rye, oats] = ['{"title":"Rye","done":true}', '{"title":"Oats","done":false}']
+  expect(imported({ file: 'a.json', text: rye }, { file: 'b.json', text: oats })).toEqual(['List: ✓Rye | Oats'])
+  expect(imported({ file: 'a.json', text: `[${rye}]` }, { file: 'b.json', text: `[${oats}]` })).toEqual(['a: ✓Rye', 'b: Oats'])
+})
+
+test('a calendar task’s status wins over its completion date, and a placeholder date ticks nothing', () => {
+  expect(preview(calendar('SUMMARY:Tent', 'STATUS:NEEDS-ACTION', 'COMPLETED:20260301T090000Z'), 'a.ics')).toBe('Tent')
+  expect(preview(calendar('SUMMARY:Tent', 'COMPLETED:19700101T000000Z'), 'a.ics')).toBe('Tent')
+})
