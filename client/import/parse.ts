@@ -8,19 +8,19 @@ import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
 import { listsInRows } from './exported-rows.ts'
 import { listNameFromFile } from './file-names.ts'
-import { asLines, type ImportedLine, type ImportedList } from './types.ts'
+import { asLines, itemsAmong, type ImportedLine, type ImportedList } from './types.ts'
 import { detectFormat, type TextFormat } from './known-format.ts'
 import { hasBoxes, listsInMarkdown } from './markdown.ts'
 import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
 import { listsInRecords } from './records.ts'
-import { rowsOf, tableOf, nonEmptyRows, type Table } from './table.ts'
+import { hasNamedColumns, rowsOf, tableOf, nonEmptyRows, type Table } from './table.ts'
 import { orgToMarkdown, convertTodoTxt } from './task-texts.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
 /** `unknown`: a machine-readable format in which no list was found. */
 export type FileContent =
-  | { readonly is: 'lines'; readonly lines: readonly ImportedLine[] }
+  | { readonly is: 'lines'; readonly lines: readonly ImportedLine[]; readonly uncertain: boolean }
   | { readonly is: 'table'; readonly table: Table }
   | { readonly is: 'unknown'; readonly format: TextFormat }
 
@@ -43,26 +43,27 @@ export function contentOf(file: string, text: string): FileContent {
   const { lists } = read
   const headingOf = (name: string): readonly ImportedLine[] =>
     lists.length === 1 || name === '' ? [] : [{ text: name, done: false, heading: true }]
-  return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]) }
-}
-
-/** Parses several files for import into one list. Each list found gets its name as a heading. */
-export function linesOfAll(sources: readonly { readonly file: string; readonly text: string }[]): readonly ImportedLine[] {
-  return sources
-    .flatMap(({ file, text }) => listsIn(file, text))
-    .flatMap(({ name, items }) => [{ text: name, done: false, heading: true }, ...asLines(items)])
+  const uncertain = lists.some((list) => list.uncertain === true)
+  return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]), uncertain }
 }
 
 /** Parses text for import as new lists. An unnamed list is named after the file. */
-export function listsIn(file: string, text: string): readonly ListCopy[] {
+export function listsIn(file: string, text: string): readonly (ListCopy & Pick<ImportedList, 'uncertain'>)[] {
   const read = readText(file, text)
   if (read.is === 'unknown') return []
-  const lists = read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely) }]
-  return lists.flatMap(({ name, lines }) => {
-    const items = lines.flatMap(({ heading, ...item }) => (heading ? [] : [item]))
+  const lists =
+    read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely), uncertain: read.table.uncertain }]
+  return lists.flatMap(({ name, lines, uncertain }) => {
+    const items = itemsAmong(lines)
     return items.length === 0 && name === ''
       ? []
-      : [{ name: truncateToFit(cleanLine(name || listNameFromFile(file)), NAME_MAX) || IN_AND_OUT.file, items }]
+      : [
+          {
+            name: truncateToFit(cleanLine(name || listNameFromFile(file)), NAME_MAX) || IN_AND_OUT.file,
+            items,
+            ...(uncertain === true && { uncertain }),
+          },
+        ]
   })
 }
 
@@ -85,7 +86,7 @@ function readText(file: string, raw: string): Lists | Exclude<FileContent, { is:
   const exported = rows === null ? null : listsInRows(rows)
   if (exported !== null) return { is: 'lists', lists: exported }
   const table = rows === null ? null : tableOf(rows)
-  if (isTable && table === null) return { is: 'lists', lists: [] }
+  if (table === null && (isTable || hasNamedColumns(rows ?? []))) return { is: 'lists', lists: [] }
   if (table !== null && (isTable || table.columns.length > 1 || table.likelyBoxes !== null)) return { is: 'table', table }
   return { is: 'lists', lists: MARKDOWN_NAME.test(file) ? listsInMarkdown(text) : listsInLines(text) }
 }

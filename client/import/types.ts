@@ -1,9 +1,11 @@
 /** The importer's result types, and the ordering of tasks and their subtasks. */
 import type { NewItem } from '../view.ts'
 
-/** A line that may become an item. `heading`: it names a list, column or table, so it is excluded by default. */
+/** A line that may become an item. `heading`: it is about the items rather than one of them, so it is excluded by default. */
 export interface ImportedLine extends NewItem {
   readonly heading: boolean
+  /** What an excluded line is, if it does not name a list, column or table. */
+  readonly kind?: 'total' | 'note'
 }
 
 /** `name` is empty if the source has none. */
@@ -27,6 +29,11 @@ export interface Task extends NewItem {
 
 export function asLines(items: readonly NewItem[]): readonly ImportedLine[] {
   return items.map(({ text, done }) => ({ text, done, heading: false }))
+}
+
+/** The lines that are imported by default. */
+export function itemsAmong(lines: readonly ImportedLine[]): readonly NewItem[] {
+  return lines.flatMap(({ text, done, heading }) => (heading ? [] : [{ text, done }]))
 }
 
 /** Sorts tasks depth-first: each task is followed by its subtasks. */

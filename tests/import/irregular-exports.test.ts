@@ -87,7 +87,7 @@ test.each([
   ['in English, a circle means open', 'Item,Done\nTent,x\nRope,o\n', '(Item) | ✓Tent | Rope'],
   ['reads done states without a header', 'Tent,Done\nRope,Open\n', '✓Tent | Rope'],
   ['reads ticks without a header', 'Tent,✓\nRope,\n', '✓Tent | Rope'],
-  ['tolerates a total in the done column', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | Sum'],
+  ['tolerates a total in the done column', 'Item,Done\nTent,x\nRope,x\nKite,\nSum,2\n', '(Item) | ✓Tent | ✓Rope | Kite | (Sum)'],
   [
     'uses the checkbox column beside a status column',
     'Task,Status,Done\nTent,In progress,TRUE\nRope,To do,FALSE\n',

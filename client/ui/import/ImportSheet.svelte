@@ -3,7 +3,6 @@
    * A dialog that previews the items to import from a text or file. The user can exclude lines, or include those that were excluded by
    * default.
    */
-  import Choice from '../components/Choice.svelte'
   import Icon from '../components/Icon.svelte'
   import type { ImportProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
@@ -12,25 +11,24 @@
   import { GENERAL } from '../messages/general.ts'
   import { addItemsLabel, IMPORT_EXPORT, lineCountText, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { linesOfAll } from '../../import/parse.ts'
+  import { linesOfLists, listsInFiles } from '../../import/found-lists.ts'
   import type { ImportedLine } from '../../import/types.ts'
+  import { ColumnChoice } from './column-choice.svelte.ts'
+  import ColumnPicker from './ColumnPicker.svelte'
+  import PreviewLine from './PreviewLine.svelte'
   import SourcePicker from './SourcePicker.svelte'
   import { Sources } from './sources.svelte.ts'
+  import UncertainNote from './UncertainNote.svelte'
 
   let { what, items, onadd, onclose }: ImportProps = $props()
 
-  const NONE = 'none'
-  const sources = new Sources()
+  const sources = new Sources('one-list')
   let content = $derived(sources.good.length === 1 ? sources.good[0]!.content : null)
-  let table = $derived(content?.is === 'table' ? content.table : null)
-  let column = $derived(String(table?.likely ?? 0))
-  let boxes = $derived(String(table?.likelyBoxes ?? NONE))
-  let found = $derived(
-    table !== null
-      ? table.linesOf(Number(column), boxes === NONE ? null : Number(boxes))
-      : content?.is === 'lines'
-        ? content.lines
-        : linesOfAll(sources.good),
+  let choice = $derived(content?.is === 'table' ? new ColumnChoice(content.table) : null)
+  let lists = $derived(content === null ? listsInFiles(sources.good) : [])
+  let found = $derived(choice?.lines ?? (content?.is === 'lines' ? content.lines : linesOfLists(lists)))
+  let isUncertain = $derived(
+    content?.is === 'lines' ? content.uncertain : (choice?.table.uncertain ?? lists.some((list) => list.uncertain && !list.isNotes)),
   )
   /** Indexes of the lines whose default inclusion the user has toggled. */
   let toggled = $derived(emptySetFor(found))
@@ -50,7 +48,7 @@
 
   function exclusionReason(line: ImportedLine): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
-    if (line.heading) return IMPORT_EXPORT.heading
+    if (line.heading) return IMPORT_EXPORT[line.kind ?? 'heading']
     return existing.has(searchKey(line.text).trim()) ? GENERAL.onTheListAlready : null
   }
 
@@ -70,33 +68,13 @@
 
 <Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
   <SourcePicker {sources} about={lineCountText(found.length)} />
-  {#if table !== null && table.columns.length > 1}
-    <div class="column">
-      <span>{IMPORT_EXPORT.itemsAreIn}</span>
-      <Choice
-        label={IMPORT_EXPORT.column}
-        options={table.columns.map((words, at) => ({ value: String(at), words }))}
-        bind:value={() => column, (to) => (column = to)}
-      />
-    </div>
-  {/if}
-  {#if table !== null && table.boxes.length > (table.likelyBoxes === null ? 0 : 1)}
-    <div class="column">
-      <span>{IMPORT_EXPORT.ticksAreIn}</span>
-      <Choice
-        label={IMPORT_EXPORT.ticksAreIn}
-        options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...table.boxes.map((words, at) => ({ value: String(at), words }))]}
-        bind:value={() => boxes, (to) => (boxes = to)}
-      />
-    </div>
-  {/if}
+  <UncertainNote isShown={isUncertain} />
+  {#if choice !== null}<ColumnPicker {choice} />{/if}
   {#if lines.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul class="preview" aria-label={IMPORT_EXPORT.preview} tabindex="0">
       {#each lines as line, at (at)}
-        <li class:done={line.done} class:out={!line.isTaken}>
-          <i><Icon name="check" size={14} /></i>
-          <span dir="auto" translate="no">{line.text}</span>
+        <PreviewLine text={line.text} done={line.done} isTaken={line.isTaken}>
           {#if line.isTaken}
             <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(line.text)} onclick={() => toggle(at)}
               ><Icon name="close" /></button
@@ -109,7 +87,7 @@
               >
             {/if}
           {/if}
-        </li>
+        </PreviewLine>
       {/each}
     </ul>
   {/if}
@@ -123,13 +101,6 @@
 </Sheet>
 
 <style>
-  .column {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s2) var(--s3);
-    margin-bottom: var(--s3);
-  }
   .preview {
     max-height: min(21rem, 45dvh);
     margin: 0 calc(-1 * var(--s5));
@@ -145,61 +116,13 @@
   .preview:focus-visible {
     outline-offset: -2px;
   }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s3);
-    min-height: 2.25rem;
-    font-size: var(--text-row);
-    content-visibility: auto;
-    contain-intrinsic-height: auto 2.25rem;
-  }
-  /* Only excluded lines wrap, because their reason may need a second row. */
-  li:not(.out) {
-    flex-wrap: nowrap;
-  }
-  li > span {
-    flex: 1 1 min(8rem, 100% - 2rem - var(--s3));
-    min-width: 0;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  i {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: 1.25rem;
-    height: 1.25rem;
-    border: 1.5px solid var(--edge);
-    border-radius: var(--r1);
-    color: transparent;
-  }
-  .done i {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  .done > span {
-    color: var(--ink-3);
-    text-decoration: line-through var(--edge);
-  }
-  .out > span {
-    color: var(--ink-3);
-  }
-  .out i {
-    border-style: dashed;
-    border-color: var(--edge);
-    background: none;
-    color: transparent;
-  }
   small {
     flex: none;
     margin-inline-start: auto;
     color: var(--ink-3);
     font-size: var(--text-s);
   }
-  li .button {
+  .preview .button {
     flex: none;
     margin-inline-start: auto;
   }

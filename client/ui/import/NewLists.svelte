@@ -1,37 +1,49 @@
 <script lang="ts">
   /** A dialog that previews the lists in a file and imports them as new lists. */
-  import Icon from '../components/Icon.svelte'
   import type { NewListsProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
-  import type { ListCopy } from '../../view.ts'
-  import { count } from '../messages/general.ts'
+  import type { NewItem } from '../../view.ts'
   import { EVERYTHING, IMPORT_EXPORT, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { listsIn } from '../../import/parse.ts'
+  import { listsInFiles, type FoundList } from '../../import/found-lists.ts'
+  import { itemsAmong } from '../../import/types.ts'
+  import { ColumnChoice } from './column-choice.svelte.ts'
+  import NewListPreview from './NewListPreview.svelte'
   import SourcePicker from './SourcePicker.svelte'
   import { Sources } from './sources.svelte.ts'
+  import UncertainNote from './UncertainNote.svelte'
 
   let { what, onadd, onclose }: NewListsProps = $props()
 
-  const sources = new Sources()
-  let found = $derived(sources.good.flatMap(({ file, text }) => listsIn(file, text)))
-  /** The lists that the user has excluded. */
-  let excluded = $derived(emptySetFor(found))
-  let lists = $derived(found.map((list) => ({ list, why: exclusionReason(list), isLeft: excluded.has(list) })))
-  let taken = $derived(lists.flatMap(({ list, why, isLeft }) => (why === null && !isLeft ? [list] : [])))
+  /** How many items the preview shows at first. They are shared among the lists, but each list shows a few. */
+  const SHOWN = { inAll: 200, perListMin: 3 }
+  const sources = new Sources('new-lists')
+  let found = $derived(listsInFiles(sources.good))
+  let choices = $derived(found.map(({ table }) => (table === null ? null : new ColumnChoice(table))))
+  /** The lists whose default inclusion the user has toggled. */
+  let toggled = $derived(emptySetFor(found))
+  let lists = $derived(
+    found.map((list, at) => {
+      const choice = choices[at] ?? null
+      const items = choice === null ? list.items : itemsAmong(choice.lines)
+      return { list, items, choice, why: exclusionReason(items), isLeft: list.isNotes !== toggled.has(list) }
+    }),
+  )
+  let taken = $derived(lists.flatMap(({ list, items, why, isLeft }) => (why === null && !isLeft ? [{ name: list.name, items }] : [])))
+  let shownMax = $derived(Math.max(SHOWN.perListMin, Math.floor(SHOWN.inAll / found.length)))
 
-  function emptySetFor(_: readonly ListCopy[]): ReadonlySet<ListCopy> {
+  function emptySetFor(_: readonly FoundList[]): ReadonlySet<FoundList> {
     return new Set()
   }
 
-  function toggle(list: ListCopy): void {
-    const next = new Set(excluded)
+  function toggle(list: FoundList): void {
+    const next = new Set(toggled)
     if (!next.delete(list)) next.add(list)
-    excluded = next
+    toggled = next
   }
 
-  function exclusionReason({ items }: ListCopy): string | null {
+  function exclusionReason(items: readonly NewItem[]): string | null {
     if (items.length > ITEMS_MAX) return tooManyItemsText(items.length - ITEMS_MAX)
     const long = items.find(({ text }) => text.length > TEXT_MAX)
     return long === undefined ? null : tooLong(long.text)
@@ -44,23 +56,12 @@
 <Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
   <p>{EVERYTHING.comesBackAs}</p>
   <SourcePicker {sources} />
+  <UncertainNote isShown={lists.some(({ list, why, isLeft }) => list.uncertain && why === null && !isLeft)} />
   {#if lists.length > 0}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul aria-label={IMPORT_EXPORT.preview} tabindex="0">
-      {#each lists as { list, why, isLeft }, at (at)}
-        <li class:out={isLeft}>
-          <b dir="auto" translate="no">{list.name}</b>
-          <span class:trouble={why !== null}><UserText words={why ?? count(list.items.length, 'item')} /></span>
-          {#if isLeft}
-            <button type="button" class="button small text" aria-label={IMPORT_EXPORT.take(list.name)} onclick={() => toggle(list)}
-              >{IMPORT_EXPORT.takeItToo}</button
-            >
-          {:else if why === null}
-            <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(list.name)} onclick={() => toggle(list)}
-              ><Icon name="close" /></button
-            >
-          {/if}
-        </li>
+      {#each lists as entry (entry.list)}
+        <NewListPreview {...entry} {shownMax} isAlone={lists.length === 1} ontoggle={() => toggle(entry.list)} />
       {/each}
     </ul>
   {/if}
@@ -77,12 +78,6 @@
     margin-bottom: var(--s3);
     color: var(--ink-2);
   }
-  b {
-    min-width: 0;
-    color: var(--ink);
-    font-weight: 600;
-    overflow-wrap: anywhere;
-  }
   ul {
     max-height: min(21rem, 45dvh);
     margin: 0 calc(-1 * var(--s5)) var(--s3);
@@ -97,32 +92,5 @@
   }
   ul:focus-visible {
     outline-offset: -2px;
-  }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 var(--s3);
-    min-height: 2.25rem;
-    padding-block: var(--s1);
-    content-visibility: auto;
-    contain-intrinsic-height: auto 2.25rem;
-  }
-  li b {
-    flex: 1 1 min(9rem, 100%);
-  }
-  .out b {
-    color: var(--ink-3);
-    font-weight: 400;
-  }
-  li .button {
-    flex: none;
-  }
-  li span {
-    color: var(--ink-2);
-    font-size: var(--text-s);
-  }
-  li .trouble {
-    color: var(--trouble);
   }
 </style>

@@ -1,0 +1,56 @@
+/** Collects the lists of all chosen files for a preview, and tells a sheet of notes from the lists beside it. */
+import type { ListCopy } from '../view.ts'
+import { listNameFromFile } from './file-names.ts'
+import { listsIn, type FileContent } from './parse.ts'
+import { bareName } from './table-header.ts'
+import type { Table } from './table.ts'
+import { asLines, type ImportedLine } from './types.ts'
+
+export interface FoundList extends ListCopy {
+  readonly uncertain: boolean
+  /** Whether it seems to be notes or instructions beside the real lists, and is therefore excluded by default. */
+  readonly isNotes: boolean
+  /** The table that the items come from, if any. */
+  readonly table: Table | null
+}
+
+interface ParsedFile {
+  readonly file: string
+  readonly text: string
+  readonly content: FileContent
+}
+
+/** Names of sheets that explain, configure or sum up a workbook. */
+const NOTES_NAME = new RegExp(
+  `^(?:${[
+    'notes?|instructions?|read ?me|about|help|info(?:rmation)?|how to(?: use.*)?|start(?: here)?|guide|legend|settings|summary|overview|copyright',
+    'notiz(?:en)?|hinweise?|anleitung|erläuterung(?:en)?|hilfe|legende|einstellungen|übersicht|notas?|instrucciones|ayuda|léeme|leyenda|resumen',
+    "remarques?|consignes|mode d['’]emploi|aide|lisez[ -]moi|légende|résumé|メモ|説明|使い方|注意事項|備考|はじめに|(?:ال)?(?:ملاحظات|تعليمات|إرشادات)",
+  ].join('|')})$`,
+  'iu',
+)
+
+export function listsInFiles(files: readonly ParsedFile[]): readonly FoundList[] {
+  const lists = files.flatMap(({ file, text, content }) => {
+    const table = content.is === 'table' ? content.table : null
+    const isNotes = table !== null && looksLikeNotes(listNameFromFile(file), table)
+    return listsIn(file, text).map(({ name, items, uncertain = false }) => ({ name, items, uncertain, isNotes, table }))
+  })
+  const hasRealList = lists.some(({ isNotes, items }) => !isNotes && items.length > 0)
+  return hasRealList ? lists : lists.map((list) => ({ ...list, isNotes: false }))
+}
+
+function looksLikeNotes(name: string, table: Table): boolean {
+  if (table.likelyBoxes !== null) return false
+  const title = table.linesOf(table.likely)[0]?.text ?? ''
+  const isNamedSo = [name, title].some((words) => NOTES_NAME.test(bareName(words.trim())))
+  return table.hasItemHeader ? isNamedSo && table.isProse : isNamedSo || table.isProse
+}
+
+/** The lines for importing several lists into one. Each list gets its name as a heading. */
+export function linesOfLists(lists: readonly FoundList[]): readonly ImportedLine[] {
+  return lists.flatMap(({ name, items, isNotes }): readonly ImportedLine[] => [
+    { text: name, done: false, heading: true },
+    ...(isNotes ? items.map((item): ImportedLine => ({ ...item, heading: true, kind: 'note' })) : asLines(items)),
+  ])
+}

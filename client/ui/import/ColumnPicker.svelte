@@ -1,0 +1,47 @@
+<script lang="ts">
+  /** Lets the user correct which columns of a table hold the items and their ticks. */
+  import Choice from '../components/Choice.svelte'
+  import { IMPORT_EXPORT } from '../messages/import-export.ts'
+  import type { ColumnChoice } from './column-choice.svelte.ts'
+
+  let { choice }: { choice: ColumnChoice } = $props()
+
+  const NONE = 'none'
+  let table = $derived(choice.table)
+  const optionsOf = (names: readonly string[]) => names.map((words, at) => ({ value: String(at), words }))
+
+  function chooseItems(value: string): void {
+    choice.items = Number(value)
+  }
+
+  function chooseDone(value: string): void {
+    choice.done = value === NONE ? null : Number(value)
+  }
+</script>
+
+{#if table.columns.length > 1}
+  <div>
+    <span>{IMPORT_EXPORT.itemsAreIn}</span>
+    <Choice label={IMPORT_EXPORT.column} options={optionsOf(table.columns)} bind:value={() => String(choice.items), chooseItems} />
+  </div>
+{/if}
+{#if table.boxes.length > (table.likelyBoxes === null || table.uncertain ? 0 : 1)}
+  <div>
+    <span>{IMPORT_EXPORT.ticksAreIn}</span>
+    <Choice
+      label={IMPORT_EXPORT.ticksAreIn}
+      options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...optionsOf(table.boxes)]}
+      bind:value={() => String(choice.done ?? NONE), chooseDone}
+    />
+  </div>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2) var(--s3);
+    margin-bottom: var(--s3);
+  }
+</style>
