@@ -13,6 +13,7 @@ import { openBrowser } from './tab/browser.ts'
 import { makeConsole } from './tab/console.ts'
 import type { Flotilla } from './tab/console.ts'
 import { openHereFromHomeScreen } from './tab/home-screen.ts'
+import { returnFromSignIn } from './tab/sign-in.ts'
 import { OPEN_LIST } from './tab/context-key.ts'
 
 declare global {
@@ -24,6 +25,7 @@ declare global {
 /** Delay before prefetching the other lazy chunks, so that they do not compete with loading the list. */
 const PREFETCH_AFTER_MS = 500
 
+returnFromSignIn()
 requestPersistenceIfInstalled()
 openHereFromHomeScreen()
 const loading = [language.init(), missingStylesheets()].filter((one) => one !== null)
@@ -37,6 +39,7 @@ const parts: LazyParts = {
   history: async () => (await import('./ui/list/HistorySheet.svelte')).default,
   save: async () => (await import('./ui/list/SaveSheet.svelte')).default,
   saveAll: async () => (await import('./ui/front/SaveAll.svelte')).default,
+  moved: async () => (await import('./ui/front/MovedSite.svelte')).default,
   newLists: async () => (await import('./ui/import/NewLists.svelte')).default,
   language: async () => (await import('./ui/components/LanguageSheet.svelte')).default,
   practice: async () => (await import('./visualizer/Practice.svelte')).default,

@@ -22,6 +22,8 @@ export interface FrontScreen {
   readonly problem: FrontProblem | null
   /** True while `forget` waits for the server to delete its copy. */
   readonly isDeleting?: boolean
+  /** The site's new address, if it has moved to another origin. */
+  readonly movedTo?: string | null
   /** Reads a list as its own page would save it, without opening it. Null if this browser has no copy that it can read. */
   readonly copyOf: (list: ListId) => Promise<ListCopy | null>
 }
@@ -179,6 +181,10 @@ export type Notice =
   | { readonly is: 'lab'; readonly by: string }
   /** Others use a newer protocol. This tab must be reloaded to connect. */
   | { readonly is: 'too-old' }
+  /** A proxy refuses requests until the user signs in. `unstored`: this tab stores nothing, so leaving the page would lose its edits. */
+  | { readonly is: 'sign-in'; readonly unstored?: true }
+  /** The site has moved to the address `to`. `unstored`: this browser has no copy of the list to take along. */
+  | { readonly is: 'moved'; readonly to: string; readonly unstored?: true }
   | { readonly is: 'guest'; readonly byHttps: string | null }
   | { readonly is: 'private-window' }
   | { readonly is: 'no-storage' }

@@ -32,6 +32,8 @@ export interface ServerOptions {
   readonly https?: HttpsOptions | undefined
   /** The page's URL behind a proxy or tunnel, with a trailing slash. Its path is the prefix under which the page is served. */
   readonly publicUrl?: string | undefined
+  /** The page's new URL after a move to another domain, with a trailing slash. */
+  readonly movedTo?: string | undefined
   /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
   readonly trustProxy?: boolean | number
   /** The folder for lists that users ask this server to keep. The keeper is disabled if omitted. */
@@ -215,7 +217,11 @@ interface ServeOptions extends ServerOptions {
 function serveHttp(http: HttpServer, socketServer: SocketServer, health: Health, options: ServeOptions): void {
   const { dist = '', connectTo = [], publicUrl, folder, httpsPort, here, addresses } = options
   const secure = publicUrl?.startsWith('https:') === true ? publicUrl : httpsPort
-  const site = readSite(dist, contentSecurityPolicy(connectTo), { signaling: originsOf(connectTo)[0] ?? null, secure })
+  const site = readSite(dist, contentSecurityPolicy(connectTo), {
+    signaling: originsOf(connectTo)[0] ?? null,
+    secure,
+    moved: options.movedTo ?? null,
+  })
   http.on('request', (request, response) => {
     const path = pathOf(request)
     if (path.startsWith('/socket.io/')) return undefined

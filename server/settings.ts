@@ -21,6 +21,7 @@ export interface ServerSettings {
   /** The folder for the self-signed certificate. */
   readonly certificates: string
   readonly publicUrl: string | undefined
+  readonly movedTo: string | undefined
   readonly connectTo: readonly string[]
   /** The number of trusted proxies. */
   readonly trustProxy: number
@@ -79,6 +80,7 @@ export function readSettings(environment: Environment, dist: string): ServerSett
     certificates:
       read('CERTIFICATES', 'a folder, or "off"', (text) => (isOff(text) ? 'off' : expandHome(text))) ?? join(home(), '.flotilla'),
     publicUrl: read('PUBLIC_URL', 'the address of the page, like https://example.org/lists/', parsePageUrl),
+    movedTo: read('MOVED_TO', 'the new address of the page, like https://lists.example.net/', parsePageUrl),
     connectTo: read('SIGNALING_ORIGINS', 'origins like https://signals.example.org', origins) ?? [],
     trustProxy: read('TRUST_PROXY', 'the number of proxies in front of this server, from 0 to 9', parseProxies) ?? 0,
     redis: read('REDIS_URL', REDIS, parseRedisUrl),

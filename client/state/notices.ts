@@ -3,6 +3,7 @@ import { canOthersAgree, connectedTabsOf, isBehind, type ListClientApi } from '.
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
+import type { AccessProblem } from '../network/server-access.ts'
 import type { ClusterView, Notice, PracticeGuideStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
 
@@ -30,6 +31,8 @@ export interface NoticeInput {
   readonly ownTabs: PracticeGuideStep | null
   /** Notices about opening the list. */
   readonly arriving: readonly Notice[]
+  /** Why the server cannot be used at this address, if that is known. */
+  readonly access?: AccessProblem | null
   readonly dismissed: ReadonlySet<Notice['is']>
 }
 
@@ -41,7 +44,9 @@ export function noticesOf(input: NoticeInput): readonly Notice[] {
   const byHttps = secureLink()
   return notices.map((notice) => {
     if (notice.is === 'too-few') return { ...notice, kept: null, ...(byHttps === null ? {} : { byHttps }) }
-    return notice.is === 'apart' || notice.is === 'no-links' ? { ...notice, unstored: true } : notice
+    return notice.is === 'apart' || notice.is === 'no-links' || notice.is === 'sign-in' || notice.is === 'moved'
+      ? { ...notice, unstored: true }
+      : notice
   })
 }
 
@@ -73,8 +78,9 @@ function persistentNotices({
 }
 
 function dismissibleNotices(input: NoticeInput): readonly Notice[] {
-  const { client, status, clusterView, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs } = input
+  const { client, status, clusterView, isWithoutRoom, isPrivate, isOutdated, hasList, unnamed, ownTabs, access } = input
   const notices: Notice[] = []
+  if (access) notices.push(access.is === 'moved' && !hasList ? { ...access, unstored: true } : access)
   // In a secure context, a tab is a guest only if a browser setting blocks storage.
   if (isGuest(client) && !isWithoutRoom)
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })

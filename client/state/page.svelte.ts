@@ -1,6 +1,7 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { newAddress } from '../network/moved-site.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
@@ -37,6 +38,7 @@ export class Page {
   /** Resolves once the lists that were open before have closed. */
   #closed: Promise<unknown> = Promise.resolve()
   #problem: FrontProblem | null = null
+  #movedTo: string | null = null
   readonly #renderScheduler = new RenderScheduler(
     documentFrames,
     () => this.#publish(),
@@ -65,6 +67,12 @@ export class Page {
     void browser.newerBuild.ready.then(() => this.#renderScheduler.requestRender())
     this.#schedulePoll()
     this.#run(this.#openFromUrl())
+    this.#run(this.#checkForMove())
+  }
+
+  async #checkForMove(): Promise<void> {
+    this.#movedTo = await newAddress()
+    if (this.#movedTo !== null && this.#secret === null) await this.#showFront()
   }
 
   #schedulePoll(): void {
@@ -237,6 +245,7 @@ export class Page {
       lists: lists.filter(({ id }) => !this.#forgetting.has(id)),
       problem: this.#problem,
       isDeleting,
+      movedTo: this.#movedTo,
       copyOf,
     }
     this.#renderScheduler.requestRender()

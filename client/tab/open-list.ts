@@ -2,6 +2,7 @@
 import { supportsWebRtc, type LazyMesh } from '../network/lazy-mesh.ts'
 import { loadAndOpenMesh } from '../network/load-mesh.ts'
 import { IceDiagnostics, type IceProblem } from '../network/ice-diagnostics.ts'
+import { ServerAccess } from '../network/server-access.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
 import type { PeerPath } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
@@ -27,6 +28,7 @@ export interface OpenList {
   readonly client: ListClient
   readonly mesh: LazyMesh
   readonly onServer: KeeperControl
+  readonly access: ServerAccess
   /** The clock of the page. Practice faults may delay the one that the nodes use. */
   readonly clock: Clock
   /** Faults for practice. Null on all other lists. */
@@ -73,12 +75,14 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     changed()
   }
   requests.update()
+  const access = new ServerAccess(browser.clock, changed)
   return {
     secret,
     room,
     client,
     mesh,
     onServer: new KeeperControl({ server: mesh, client, requests, changed }),
+    access,
     clock: browser.clock,
     faults,
     reach: () => reachOf(mesh),
@@ -96,6 +100,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
       requests.close()
+      access.close()
       leave()
     },
   }

@@ -49,6 +49,16 @@ const TYPES: Readonly<Record<string, string>> = {
 /** The library for rooms. Pages of other origins may import it. */
 const ROOM = '/room.js'
 const CORS_HEADERS = { 'access-control-allow-origin': '*' }
+/** After a move to another domain, the service worker at the old address follows the redirect and looks for this header. */
+const PAGE_HEADERS = { ...CORS_HEADERS, 'access-control-expose-headers': 'flotilla' }
+const WORKER = '/service-worker.js'
+/** Lets the service worker follow that redirect. The page's own policy does not change. */
+const WORKER_HEADERS = { 'content-security-policy': `default-src 'self'; connect-src *` }
+const EXTRA_HEADERS: Readonly<Record<string, Asset['headers']>> = {
+  [ROOM]: CORS_HEADERS,
+  '/index.html': PAGE_HEADERS,
+  [WORKER]: WORKER_HEADERS,
+}
 const COMPRESSED = /^(?:text\/|application\/|image\/svg)/
 /** The build writes precompressed files with this suffix beside large ones (`scripts/compressed.ts`). */
 const BROTLI = '.br'
@@ -91,6 +101,8 @@ interface PageSettings {
   readonly signaling: string | null
   /** The https address of this page, or an https port of the same host. */
   readonly secure: string | number | null
+  /** The site's new address. A page at another origin offers to take its lists there. */
+  readonly moved: string | null
 }
 
 export function readSite(dist: string, policy: string, settings: PageSettings): Site {
@@ -148,7 +160,7 @@ function filesUnder(folder: string): readonly string[] {
     .map((entry) => join(entry.parentPath, entry.name))
 }
 
-/** Inserts the settings as `<meta>` tags, which `client/network/open-mesh.ts` and `client/state/notices.ts` read. */
+/** Inserts the settings as `<meta>` tags, which the modules in `client/network` and `client/state/notices.ts` read. */
 function injectSettings(page: Buffer, settings: PageSettings): Buffer {
   const metas = Object.entries(settings).flatMap(([name, content]) =>
     // In a normalised address, `&` is the only character that HTML treats specially.
@@ -166,7 +178,7 @@ function readAsset(body: Buffer, path: string, compressed: string | null): Asset
     body,
     encoded: COMPRESSED.test(type) ? encodings(body, compressed) : {},
     hash: createHash('sha256').update(body).digest('base64url').slice(0, 22),
-    headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...(path === ROOM && CORS_HEADERS) },
+    headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...EXTRA_HEADERS[path] },
     ...(path.endsWith('.html') && { scripts: inlineScriptPolicy(body.toString('utf8')) }),
   }
 }

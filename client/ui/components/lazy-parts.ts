@@ -97,6 +97,13 @@ export interface SaveAllProps extends Record<string, unknown> {
   readonly onclose: () => void
 }
 
+export interface MovedProps extends Record<string, unknown> {
+  /** The site's new address. */
+  readonly to: string
+  readonly lists: readonly ListSummary[]
+  readonly copyOf: FrontScreen['copyOf']
+}
+
 export interface NewListsProps extends Record<string, unknown> {
   /** The dropped files or pasted text. Null if the user picks the source in the sheet. */
   readonly what: readonly File[] | string | null
@@ -127,6 +134,7 @@ export interface LazyParts {
   readonly history: () => Promise<Component<HistoryProps>>
   readonly save: () => Promise<Component<SaveProps>>
   readonly saveAll: () => Promise<Component<SaveAllProps>>
+  readonly moved: () => Promise<Component<MovedProps>>
   readonly newLists: () => Promise<Component<NewListsProps>>
   readonly language: () => Promise<Component<{ onclose: () => void }>>
   readonly practice: () => Promise<Component<PracticeProps>>

@@ -43,6 +43,11 @@
   >(null)
   const onclose = () => (sheet = null)
   const scrollAnchor = new ScrollAnchor((lists) => [...lists.querySelectorAll('li')].filter(isInViewport))
+  // The page at the site's old address opens this one to hand its lists over.
+  $effect(() => {
+    if (location.search !== '?import') return
+    void import('./list-transfer.ts').then(({ receiveLists }) => receiveLists((file) => (sheet = { is: 'bring-in', what: [file] })))
+  })
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault()
@@ -91,6 +96,9 @@
     >
   </header>
 
+  {#if screen.movedTo && screen.lists !== null}
+    <Lazy load={parts.moved} props={{ to: screen.movedTo, lists: screen.lists, copyOf: screen.copyOf }} />
+  {/if}
   {#if isFirst}<h1 class="claim">{GENERAL.whatItIs}</h1>{/if}
   <form class="new" {onsubmit}>
     <span class="plus"><Icon name="plus" size={28} /></span>

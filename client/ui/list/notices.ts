@@ -1,10 +1,14 @@
 /** Chooses the one notice to show, with its appearance and buttons. */
 import { isAlone } from './offline-status.ts'
 import type { RecoveryNotice, Notice, PracticeGuideStep, Tab, View } from '../../view.ts'
+import { textsOf } from '../../i18n/language.svelte.ts'
 import { GENERAL } from '../messages/general.ts'
 import { RECOVERY, forceClusterLabel } from '../messages/recovery.ts'
 
 export type ShownNotice = Notice | RecoveryNotice
+
+const SIGN_IN = textsOf('signIn')
+const MOVED = textsOf('moved')
 
 /** Highest priority first: risks of losing edits, then delays, then information. */
 const PRIORITY: readonly ShownNotice['is'][] = [
@@ -12,6 +16,8 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'no-room',
   'no-storage',
   'too-old',
+  'sign-in',
+  'moved',
   'lab',
   'go-on',
   'apart',
@@ -66,6 +72,9 @@ const labels = () => ({
   save: GENERAL.saveACopy,
   'fresh-copy': GENERAL.freshCopy,
   reload: GENERAL.reload,
+  'sign-in': SIGN_IN.button,
+  'take-along': MOVED.takeAlong,
+  'new-address': MOVED.go,
   'got-it': GENERAL.gotIt,
   later: GENERAL.later,
   'by-https': GENERAL.openByHttps,
@@ -103,6 +112,8 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
   'no-room': { tone: 'trouble', icon: 'storage', acts: ['save'] },
   'too-old': { tone: 'plain', icon: 'reload', acts: ['reload'] },
+  'sign-in': { tone: 'pending', icon: 'info', acts: ['sign-in'] },
+  moved: { tone: 'plain', icon: 'info', acts: ['later', 'take-along'] },
   lab: { tone: 'pending', icon: 'info', acts: ['end-lab'] },
   'too-few': { tone: 'pending', icon: 'boat', acts: ['who'] },
   'read-along': { tone: 'plain', icon: 'info', acts: [] },
@@ -133,6 +144,7 @@ export function appearanceOf(notice: ShownNotice): NoticeAppearance {
     return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
   if (notice.is === 'go-on' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
   if (notice.is === 'back') return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
+  if (notice.is === 'moved' && notice.unstored === true) return { ...appearance, acts: ['later', 'new-address'] }
   if (notice.is === 'own-tabs') return { ...appearance, acts: TUTORIAL_ACTIONS[notice.step] }
   if (notice.is === 'guest' && notice.byHttps !== null) return { ...appearance, acts: ['got-it', 'by-https'] }
   if (notice.is === 'too-few' && notice.byHttps !== undefined) return { ...appearance, acts: ['who', 'by-https'] }

@@ -13,11 +13,15 @@ type NoticeFormatters = {
 }
 
 const TEXTS = textsOf('notices')
+const SIGN_IN = textsOf('signIn')
+const MOVED = textsOf('moved')
 
 const NOTICES: NoticeFormatters = {
   stopped: ({ lend }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, lend ? TEXTS.othersAreFine : '')],
   'no-room': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
   'too-old': () => TEXTS.tooOld,
+  'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
+  moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
   lab: ({ by }) => TEXTS.lab(nameOf({ name: by })),
   'too-few': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)

@@ -33,6 +33,7 @@
     history,
     language,
     save,
+    moved: never,
     practice: never,
     cluster: () => new Promise<never>(() => {}),
   }
