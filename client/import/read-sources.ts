@@ -22,6 +22,8 @@ export interface Refused {
 
 /** The data of a picture that is embedded in Markdown or HTML. It can make one line megabytes long. */
 const EMBEDDED_PICTURE = /([(<"']data:image\/[\w+]{1,10};base64,)[\w+/=]+/g
+/** More spaces and line breaks in a row than an item can hold. Several parsers take quadratic time on them. */
+const LONG_GAP = /(?<![ \r\n])[ \r\n]{2001}[ \r\n]*/g
 const ALWAYS_REPORTED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
 
 export function readPasted(text: string, target: ImportTarget): readonly (ImportSource | Refused)[] {
@@ -99,11 +101,13 @@ function count(from: FileText, target: ImportTarget): (FileText & { readonly lin
     const lines = estimateLines(file, text)
     if (lines === null) return { file, why: 'long-line' }
     const why = lines.longest > LINES_MAX ? 'too-many-items' : checkTotal(lines.total, target)
-    return why === null ? { ...from, text, lines: lines.total } : { file, why }
+    return why === null ? { ...from, text: text.replaceAll(LONG_GAP, shortenGap), lines: lines.total } : { file, why }
   } catch {
     return { file, why: 'failed' }
   }
 }
+
+const shortenGap = (gap: string): string => (/[\r\n]/.test(gap) ? '\n\n' : ' ')
 
 function checkTotal(lines: number, target: ImportTarget): ImportFailure | null {
   if (target === 'one-list') return lines > LINES_MAX ? 'too-many-items' : null

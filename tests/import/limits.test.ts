@@ -88,6 +88,11 @@ test('far more items than a list holds are not offered for one list', async () =
   expect(await outcomes('one-list', { 'a.txt': items(4_000), 'b.txt': items(4_000) })).toEqual([': too-many-items'])
 })
 
+test('a long run of blank lines or spaces is shortened before parsing', async () => {
+  await outcomes('one-list', { 'a.md': `- Rye${'\n'.repeat(30_000)}- Rolled${' '.repeat(30_000)}oats` })
+  expect(contentOf).toHaveBeenCalledWith('a.md', '- Rye\n\n- Rolled oats')
+})
+
 test('files and archives share one size limit', async () => {
   const padded = `["Rye","Oats"]${' '.repeat(8 * MB)}`
   const files = { 'a.json': padded, 'b.zip': zip({ 'b.json': padded }), 'c.json': padded, 'd.zip': zip({ 'd.json': padded }) }
