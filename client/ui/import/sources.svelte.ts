@@ -16,7 +16,7 @@ export class Sources {
     this.#refusedPaste === null ? this.#read.filter((one) => 'why' in one) : [this.#refusedPaste],
   )
 
-  constructor(target: ImportTarget = 'new-lists') {
+  constructor(target: ImportTarget) {
     this.#target = target
   }
 
