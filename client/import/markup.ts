@@ -3,14 +3,15 @@
  * script runs and no resource is loaded.
  */
 import { clean, cleanLine } from '../text/clean.ts'
+import { parseHtml } from '../text/html.ts'
 import { STRUCK } from '../text/ticked.ts'
 import { asLines, type ImportedList } from './types.ts'
 import { listsInLines } from './markdown.ts'
 
 export function listsInXml(text: string): readonly ImportedList[] {
   const start = text.slice(0, 2_000)
-  if (/<en-export\b/i.test(start)) return [...parseMarkup(text, 'text/xml').querySelectorAll('note')].map(listInNote)
-  return /<opml\b/i.test(start) ? [listInOutline(parseMarkup(text, 'text/xml'))] : []
+  if (/<en-export\b/i.test(start)) return [...parseXml(text).querySelectorAll('note')].map(listInNote)
+  return /<opml\b/i.test(start) ? [listInOutline(parseXml(text))] : []
 }
 
 /**
@@ -18,7 +19,7 @@ export function listsInXml(text: string): readonly ImportedList[] {
  * the table, or the table has one column.
  */
 export function rowsInPage(text: string): readonly (readonly string[])[] | null {
-  const page = parseMarkup(text, 'text/html')
+  const page = parseHtml(text)
   // Google Sheets adds row numbers and column letters.
   page.querySelectorAll(`script, style, ${METADATA}, .row-headers-background, .column-headers-background`).forEach((one) => one.remove())
   page.querySelectorAll('br').forEach((one) => one.replaceWith('\n'))
@@ -31,7 +32,7 @@ export function rowsInPage(text: string): readonly (readonly string[])[] | null 
 
 const boxIn = (cell: Element): string => (cell.querySelector(BOX) === null ? '' : cell.querySelector(TICKED) === null ? '☐' : '☑')
 
-const parseMarkup = (text: string, type: DOMParserSupportedType): Document => new DOMParser().parseFromString(text, type)
+const parseXml = (text: string): Document => new DOMParser().parseFromString(text, 'text/xml')
 
 /** Evernote embeds a note's body as HTML, and stores its newer tasks in separate elements. */
 function listInNote(note: Element): ImportedList {
@@ -45,7 +46,7 @@ function listInNote(note: Element): ImportedList {
 
 function listInOutline(outline: Document): ImportedList {
   const items = [...outline.querySelectorAll('outline')].map((one) => ({
-    text: clean(parseMarkup(one.getAttribute('text') ?? '', 'text/html').body.textContent),
+    text: clean(parseHtml(one.getAttribute('text') ?? '').body.textContent),
     done: ['_complete', 'complete', 'checked', '_status'].some((name) => /^(?:true|checked)$/.test(one.getAttribute(name) ?? '')),
   }))
   return {
@@ -58,7 +59,7 @@ function listInOutline(outline: Document): ImportedList {
 const METADATA = '.note > .heading, .note > .chips, .note > .attachments, .note > .annotations, table.properties'
 
 export function listsInPage(text: string): readonly ImportedList[] {
-  const page = parseMarkup(text, 'text/html')
+  const page = parseHtml(text)
   page.querySelectorAll(METADATA).forEach((element) => element.remove())
   const title = page.querySelector('.title, h1')
   const name = cleanLine((title ?? page.querySelector('title'))?.textContent ?? '')

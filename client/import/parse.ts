@@ -75,7 +75,7 @@ function readText(file: string, raw: string): Lists | Exclude<FileContent, { is:
   const format = detectFormat(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null
   if (format !== null && page === null) {
-    const lists = listsInFormat(format, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ heading }) => !heading))
+    const lists = listsInFormat(format, file, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ heading }) => !heading))
     return lists.length === 0 ? { is: 'unknown', format } : { is: 'lists', lists }
   }
   const outline = orgToMarkdown(file, text)
@@ -91,8 +91,8 @@ function readText(file: string, raw: string): Lists | Exclude<FileContent, { is:
   return { is: 'lists', lists: MARKDOWN_NAME.test(file) ? listsInMarkdown(text) : listsInLines(text) }
 }
 
-function listsInFormat(format: TextFormat, text: string): readonly ImportedList[] {
-  if (format === 'JSON') return listsInRecords(text)
+function listsInFormat(format: TextFormat, file: string, text: string): readonly ImportedList[] {
+  if (format === 'JSON') return listsInRecords(text, listNameFromFile(file))
   if (format === 'iCalendar') return listsInCalendar(text)
   if (format === 'HTML') return listsInPage(text)
   return format === 'XML' ? listsInXml(text) : []

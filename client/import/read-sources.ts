@@ -4,6 +4,7 @@ import { readArchive } from './archives.ts'
 import { ByteBudget, decodeFile, detectBinary, type FileText, type ImportFailure } from './file-text.ts'
 import { estimateLines } from './line-count.ts'
 import { contentOf, type FileContent } from './parse.ts'
+import { mergeTaskFiles } from './task-files.ts'
 import type { ImportedLine } from './types.ts'
 
 /** Whether everything goes into one list, or each list that is found becomes a new one. */
@@ -66,7 +67,7 @@ async function open(from: File, budget: ByteBudget, languages: readonly string[]
   const decoded = decodeFile(start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()), ...languages)
   if (!decoded.ok) return [{ file, why: decoded.why }]
   budget.spend(from.size)
-  return [{ file, text: decoded.text }]
+  return [{ file, folder: (from.webkitRelativePath || '').replace(/[^/]*$/, ''), text: decoded.text }]
 }
 
 /** Counts the lines of all texts before any of them is parsed. */
@@ -78,7 +79,7 @@ function parseAll(opened: readonly (FileText | Refused)[], target: ImportTarget)
     target,
   )
   if (excess !== null) return [{ file: '', why: excess }]
-  const results = withoutArchiveMetadata(texts.map((from) => ({ archive: from.archive, result: parse(from, target) })))
+  const results = withoutArchiveMetadata(mergeTaskFiles(texts).map((from) => ({ archive: from.archive, result: parse(from, target) })))
   const offered = results.reduce((sum, result) => sum + ('why' in result ? 0 : countItems(linesOf(result.content))), 0)
   if (target === 'one-list' && offered > OFFERED_ITEMS_MAX) return [{ file: '', why: 'too-many-items' }]
   return [...results, ...counted.filter((one) => 'why' in one)]

@@ -56,13 +56,13 @@ const PLAIN_FIELD = /^(?:id|type|text|title|name|content|task|item|todo|descript
 const TASK_REFERENCE = ['taskid', 'cardid', 'idcard', 'itemid']
 const CHECKLIST_REFERENCE = ['checklistid', 'tasklistid']
 
-/** The lists in a JSON text. Returns none if the JSON is invalid. */
-export function listsInRecords(json: string): readonly ImportedList[] {
+/** The lists in a JSON text. Returns none if the JSON is invalid. `fileName` has no extension, and may say what an array holds. */
+export function listsInRecords(json: string, fileName = ''): readonly ImportedList[] {
   try {
     const value = JSON.parse(json) as unknown
     const ids = new Set(Array.from(json.matchAll(/"(?:_?id|uuid)"\s*:\s*"([^"]+)"/g), ([, id = '']) => id))
     const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set() }
-    const root = collectionOf('data', value, scope)
+    const root = collectionOf(Array.isArray(value) && holdsOtherRecords(keyOf(fileName)) ? fileName : 'data', value, scope)
     const lists = root === null ? listsInRecord(value, scope) : listsInCollection(root, [], scope)
     return withDistinctNames(lists.length === 0 ? asSingleTask(fieldsOf(value)) : lists)
   } catch {
@@ -156,7 +156,7 @@ function listsInCollection({ key, values, records }: Collection, siblings: reado
     // With a done state, the record could also be a task with subtasks.
     return { fields, value: values[at], lists: lists.length > 0 && hasState(fields) ? lists.map(asUncertain) : lists }
   })
-  const [containers, loose] = [members.filter(isList), members.filter((one) => !isList(one) && !isOtherRecord(one.fields, holdsOnlyTasks))]
+  const [containers, loose] = [members.filter(isList), members.filter((one) => !isList(one) && !isOtherRecord(one.fields, key))]
   // Among lists, a record that does not look like a task is an empty list.
   const isTask = ({ fields, value }: Member): boolean =>
     containers.length === 0 || typeof value === 'string' || (hasState(fields) && !fields.has('tasks'))
@@ -195,10 +195,13 @@ function isEmptyList(fields: Fields): boolean {
   return keys.some((key) => fields.get(key) === null || Array.isArray(fields.get(key)))
 }
 
-function isOtherRecord(fields: Fields, isAmongTasks: boolean): boolean {
+const holdsOtherRecords = (key: string): boolean => METADATA.test(key) || CONTAINERS.test(key)
+
+/** Whether a record in the collection `key` is a container or metadata. */
+function isOtherRecord(fields: Fields, key: string): boolean {
   if (hasState(fields)) return false
   if (OTHER_TYPE.test(idField(fields, ['type', 'kind', 'resourcetype']))) return true
-  return !isAmongTasks && idOf(fields) !== '' && OTHER_FIELDS.some((name) => fields.has(name))
+  return !TASKS.includes(key) && idOf(fields) !== '' && (holdsOtherRecords(key) || OTHER_FIELDS.some((name) => fields.has(name)))
 }
 
 /** Whether many records have no text, a status is not understood, or nothing shows that the records are tasks. */

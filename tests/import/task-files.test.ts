@@ -1,7 +1,9 @@
 /** Tests importing files that hold one task each. */
 import { expect, test } from 'vitest'
 import { listsInMarkdown } from '../../client/import/markdown.ts'
+import { readFiles } from '../../client/import/read-sources.ts'
 import { mergeTaskFiles } from '../../client/import/task-files.ts'
+import { zip } from '../support/zip-files.ts'
 import { asNewLists, preview } from './preview.ts'
 
 const note = (fields: string, body = ''): string => `---\n${fields}\ncreated: 2026-03-01 09:00:00Z\n---\n\n${body}`
@@ -59,4 +61,23 @@ test('calendar and JSON files with one task each become one list, but lists with
 test('a calendar task’s status wins over its completion date, and a placeholder date ticks nothing', () => {
   expect(preview(calendar('SUMMARY:Tent', 'STATUS:NEEDS-ACTION', 'COMPLETED:20260301T090000Z'), 'a.ics')).toBe('Tent')
   expect(preview(calendar('SUMMARY:Tent', 'COMPLETED:19700101T000000Z'), 'a.ics')).toBe('Tent')
+})
+
+async function read(...files: readonly File[]): Promise<readonly string[]> {
+  const sources = await readFiles(files, 'new-lists', ['en'])
+  return sources.flatMap((one) => ('why' in one ? [one.why] : asNewLists(one.text, one.file)))
+}
+
+test('one-task files are merged whether they are chosen together or packed in an archive', async () => {
+  const files = [todo('Coat', 'no', 'In the drawer.'), todo('Parcel', 'yes')]
+  expect(await read(...files.map(({ file, text }) => new File([text], file)))).toEqual(['List: Coat | ✓Parcel'])
+  const archive = zip(Object.fromEntries(files.map(({ file, text }) => [`Errands/${file}`, text])))
+  expect(await read(new File([archive], 'notes.zip'))).toEqual(['Errands: Coat | ✓Parcel'])
+})
+
+test('an archive’s files of filters, labels and projects give no items', async () => {
+  const metadata = JSON.stringify([{ id: 1, title: 'Red' }])
+  const data = JSON.stringify([{ id: 1, title: 'Flat', tasks: [{ id: 1, title: 'Rent', done: false }] }])
+  const archive = zip({ 'data.json': data, 'filters.json': metadata, 'labels.json': metadata, 'projects.json': metadata })
+  expect(await read(new File([archive], 'export.zip'))).toEqual(['Flat: Rent'])
 })
