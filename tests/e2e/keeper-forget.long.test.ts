@@ -17,6 +17,7 @@ const keptLists = async (): Promise<number> =>
 
 async function openForget({ page }: Tab, menu: string): Promise<Locator> {
   await page.getByRole('button', { name: menu }).click()
+  if (menu === en.general.listMenu) await page.getByRole('menuitem', { name: en.general.more }).click()
   await page.getByRole('menuitem', { name: /^Forget/ }).click()
   return page.getByRole('dialog')
 }
@@ -41,7 +42,7 @@ test("Forget keeps the list if the server's copy cannot be deleted, and deletes 
     await forgetEverywhere(tab, en.general.listMenu)
     await tab.page.getByRole('alert').getByText(en.server.notDeleted).waitFor()
     const entry = tab.page.getByRole('link', { name: 'Camping' })
-    expect(await entry.innerText()).toContain(en.serverCopy.isKept)
+    expect(await entry.textContent()).toContain(en.serverCopy.isKept)
 
     await site.restart()
     expect(await keptLists()).toBe(1)
