@@ -19,7 +19,16 @@ const DELETION_DATE = ['deleted', 'deletedat', 'deletedtime', 'deletiondate', 'd
 /** Unix time in seconds or a smaller unit, or an ISO 8601 date without separators. */
 const TIMESTAMP = /^(?:[1-9]\d{8,}(?:\.\d+)?|2\d{7}(?:T\d{6}Z?)?)$/
 
+/** The reader asks for a record's state several times, and each answer tests all of its fields. */
+const knownStates = new WeakMap<Fields, DoneState>()
+
 export function doneStateOf(fields: Fields): DoneState {
+  const state = knownStates.get(fields) ?? readDoneState(fields)
+  knownStates.set(fields, state)
+  return state
+}
+
+function readDoneState(fields: Fields): DoneState {
   const states = [...fields].flatMap(([name, value]) => stateIn(name, value) ?? [])
   const source = PRECEDENCE.find((one) => states.some((state) => state.source === one))
   const done = states.some((state) => state.source === source && state.done)
