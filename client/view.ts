@@ -204,9 +204,7 @@ export type Notice =
 
 /** A toast stays the same object until it disappears. `undo`: offer Undo, which sends `{ do: 'undo', of: toast.id }`. */
 export type Toast = { readonly id: ToastId } & (
-  | { readonly is: 'deleted' | 'brought-back'; readonly text: string }
-  /** `added`: several items were pasted, or more than 20 were added at once. */
-  | { readonly is: 'added' | 'deleted-done' | 'unticked'; readonly count: number }
+  | StepSummary
   /** The user's take of this item was agreed after a noticeable wait. */
   | { readonly is: 'taken'; readonly text: string }
   /** An item that the user had also tried to take is free again. */
@@ -217,11 +215,55 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'in-touch-again'; readonly agreed: number; readonly withOthers: boolean }
   /** `count` changes that carry no text were pending for so long that their outcome is unknown. */
   | { readonly is: 'unsure'; readonly count: number }
-  /** The user's actions did not apply to `count` items, because others changed the list first. `texts`: those of the first few. */
-  | { readonly is: 'left-alone'; readonly count: number; readonly texts: readonly string[] }
-  /** `full`: the items that Undo or Redo would restore exceed the list's item limit. */
-  | { readonly is: 'undone' | 'redone' | 'nothing-to-undo' | 'nothing-to-redo' | 'full' }
+  /**
+   * The user's actions failed wholly or in part. `causes` has one entry for each item or limit. `summary` is what remains of the action's
+   * own toast, whose id was `of`; it is null if the failures belong to several actions.
+   */
+  | {
+      readonly is: 'left-alone'
+      readonly causes: readonly LeftItem[]
+      readonly summary: StepSummary | FailedStep | null
+      readonly of: ToastId | null
+    }
+  /** `hadNoEffect`: there was a step, but all of it had been refused. */
+  | { readonly is: 'nothing-to-undo' | 'nothing-to-redo'; readonly hadNoEffect?: true }
+  /** The items that Undo or Redo would restore exceed the list's item limit. */
+  | { readonly is: 'full' }
 )
+
+/** What one action did. */
+export type StepSummary =
+  | { readonly is: 'deleted' | 'brought-back'; readonly text: string }
+  | { readonly is: 'deleted-done' | 'unticked'; readonly count: number }
+  | AddSummary
+  | { readonly is: 'undone' | 'redone' }
+
+/** Shown if several items were pasted, more than 20 were added at once, or the list had some of them. */
+export interface AddSummary extends Omit<Additions, 'items'> {
+  readonly is: 'added'
+  readonly count: number
+  /** The item below which the skipped lines would go. */
+  readonly after?: ItemId | null
+}
+
+/** An action of which nothing took effect. */
+export interface FailedStep {
+  readonly is: 'not-undone' | 'not-redone' | 'not-deleted' | 'not-unticked'
+}
+
+/** Who made a change. Null if unknown. */
+export type Author = Person | 'me' | null
+
+/** Why part of an action failed: a limit, or what `by` did to an item or to the list's name. `stays`: the action would have removed it. */
+export type LeftItem =
+  | { readonly why: 'full' | 'too-long' }
+  | {
+      readonly why: Exclude<ActivityEntry['did'], 'added'> | 'restored'
+      readonly id: ItemId
+      readonly text: string
+      readonly by: Author
+      readonly stays: boolean
+    }
 
 /** Everything that the page can ask for. There is no answer; the next screen shows the result. */
 export type Action =
@@ -243,7 +285,7 @@ export type Action =
    * The first of `items` replaces the text of item `id` (and ticks it, if done); the others are added below. One undo step. `isSplit`: the
    * user pressed Enter inside the text.
    */
-  | (EditBase & { readonly do: 'paste'; readonly id: ItemId; readonly items: readonly NewItem[]; readonly isSplit?: true })
+  | (EditBase & Additions & { readonly do: 'paste'; readonly id: ItemId; readonly isSplit?: true })
   /** Merges item `id`, whose text is `below`, into item `to`, whose text becomes `text`. Item `id` is deleted. One undo step. */
   | (EditBase & { readonly do: 'join'; readonly id: ItemId; readonly below: string; readonly to: ItemId; readonly text: string })
   | (EditBase & { readonly do: 'edit'; readonly id: ItemId; readonly text: string })
@@ -565,11 +607,22 @@ export interface NewItem {
   readonly done: boolean
 }
 
+/** What typed, pasted or imported lines do to the list, by the rule in ui/list/duplicates.ts. */
+export interface Additions {
+  /** The lines to add. */
+  readonly items: readonly NewItem[]
+  /** Done items that are unticked instead of being added again. */
+  readonly untick?: readonly { readonly id: ItemId; readonly text: string }[]
+  /** Lines that are left out, because the list has them. */
+  readonly skipped?: readonly NewItem[]
+  /** The texts among `items` that will be on the list more than once. */
+  readonly repeated?: readonly string[]
+}
+
 /** Adds consecutive items as one undo step, at the start if `after` is null. Texts are trimmed, not empty and in order. */
-export interface Add {
+export interface Add extends Additions {
   readonly do: 'add'
   readonly after: string | null
-  readonly items: readonly NewItem[]
   /** Adds below the most recently added items, which the UI has not rendered yet. */
   readonly follows?: boolean
   /** The text of the field into which a list was pasted, now part of the items. Undo returns it to the field. */

@@ -29,7 +29,7 @@ export class Deletions {
     this.#isOwn = isOwn
   }
 
-  /** Records an item's state. Call just before it is deleted or restored. */
+  /** Records an item's state. Call just before it is deleted, restored, ticked or unticked. */
   remember({ item, setBy, previous }: Slot): void {
     this.#deleted.set(item.id, { item, setBy, above: previous?.item.id ?? null })
   }

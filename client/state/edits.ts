@@ -4,25 +4,24 @@ import type { ListClientApi } from '../../shared/list-client/queries.ts'
 import type { ListReplica } from '../../shared/list-client/list-replica.ts'
 import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import { commandId, END, forLevel } from '../../shared/list/commands.ts'
-import type { Back, Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
+import type { Back, Command, CommandId, CommandResult, ItemId, Refusal } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
 import { overlay, visibleBefore, visibleItem } from '../../shared/list/optimistic.ts'
 import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/encode-command.ts'
-import type { Item, NewItem, Person, EditRefusal, ReturnedText, EditBase, Toast, ToastId, Action } from '../view.ts'
+import type { Additions, Item, NewItem, StepSummary, Person, EditRefusal, ReturnedText, EditBase, Toast, ToastId, Action } from '../view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
 import { Refusals, visibleRefusal } from './refused-edits.ts'
+import { isChangedBeyondTick, StepOutcome, type AuthorOf } from './step-outcome.ts'
 
 /** The most steps that can be undone. */
 const UNDO_MAX = 200
 /** If this many items are added at once, a toast offers to undo them together. For pasted items, two are enough. */
 const BULK_ADD_THRESHOLD = 20
-/** The maximum number of item texts quoted in a `left-alone` toast. */
-const NAMED_MAX = 3
 /** Toasts that the user did not cause. They must not hide a `left-alone` toast, which says that an action skipped some items. */
 const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken', 'given-back', 'renamed', 'unsure'])
 
@@ -37,11 +36,21 @@ interface UndoStep {
   readonly rows?: readonly ItemId[]
 }
 
+/** The commands of one action, once they are submitted. `inverses` are in the order in which to submit them. */
+interface Submitted {
+  readonly inverses: readonly Command[]
+  readonly outcome: StepOutcome
+}
+
+/** What the rule for duplicates decided about the lines that are not simply added. */
+type DuplicateLines = Omit<Additions, 'items'>
+
 type NewToast = Toast extends infer T ? (T extends Toast ? Omit<T, 'id'> : never) : never
 
 export class Edits {
   readonly #client: ListClientApi
   readonly #deletedBy: (item: ItemId) => Person | null
+  readonly #authorOf: AuthorOf
   readonly #undo: UndoStep[] = []
   #redo: UndoStep[] = []
   readonly #refused: Refusals
@@ -49,10 +58,14 @@ export class Edits {
   #toasts: Toast[] = []
   /** Commands with an unknown outcome. Retained for resending while the `unsure` toast is shown. */
   readonly #unsure: Command[] = []
-  /** The texts of the items that the current `left-alone` toast is about. */
-  readonly #leftAlone = new Map<ItemId, string>()
-  /** Commands that were refused because the list had changed. Undo skips them. */
+  /** The steps that the current `left-alone` toast is about. */
+  readonly #leftAlone = new Set<StepOutcome>()
+  /** The step of each command that has no result yet. */
+  readonly #outcomes = new Map<CommandId, StepOutcome>()
+  /** Commands that were refused, or are expected to be. Undo skips them. */
   readonly #unapplied = new Set<CommandId>()
+  /** For each command of an undo step, the command that it reverts. */
+  readonly #reverts = new WeakMap<Command, CommandId>()
   #nextToast: ToastId = 1
   /** The item that was added last. */
   #added: ItemId | null = null
@@ -60,7 +73,13 @@ export class Edits {
   #overlay: { readonly of: ListReplica; readonly key: string; readonly value: OptimisticList; readonly own: readonly OwnEdit[] } | null =
     null
 
-  constructor(client: ListClientApi, deletedBy: (item: ItemId) => Person | null = () => null, refused = new Refusals()) {
+  constructor(
+    client: ListClientApi,
+    deletedBy: (item: ItemId) => Person | null = () => null,
+    refused = new Refusals(),
+    authorOf: AuthorOf = () => null,
+  ) {
+    this.#authorOf = authorOf
     this.#refused = refused
     this.#client = client
     this.#deletedBy = deletedBy
@@ -102,35 +121,47 @@ export class Edits {
   /**
    * `stood` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
    */
-  add(after: ItemId | null, items: readonly NewItem[], stood: string | null = null, follows = false): void {
+  add(
+    after: ItemId | null,
+    items: readonly NewItem[],
+    stood: string | null = null,
+    follows = false,
+    duplicates: DuplicateLines = {},
+  ): void {
     const isThere = follows && this.view().overlay.list.order.find(this.#added ?? '') !== null
-    const inverses = this.#submitSequence((submit) => (this.#added = addAll(submit, isThere ? this.#added : after, items)))
-    const toast = items.length > (stood === null ? BULK_ADD_THRESHOLD : 1) ? this.toast({ is: 'added', count: items.length }) : null
-    this.#pushUndo(inverses, 'add', toast, { stood })
+    const step = this.#submitSequence((submit, list) => this.#addAll(submit, list, isThere ? this.#added : after, items, duplicates))
+    const isBulk = items.length > (stood === null ? BULK_ADD_THRESHOLD : 1)
+    this.#finish(step, 'add', this.#addSummary(items.length, isBulk, duplicates), { stood })
   }
 
   /**
    * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the user split one line.
    */
-  paste(id: ItemId, { revision, was }: EditBase, [first, ...more]: readonly NewItem[], isSplit = false): void {
+  paste(
+    id: ItemId,
+    { revision, was }: EditBase,
+    [first, ...more]: readonly NewItem[],
+    isSplit = false,
+    duplicates: DuplicateLines = {},
+  ): void {
     if (first === undefined) return
-    const inverses = this.#submitSequence((submit, list) => {
+    const step = this.#submitSequence((submit, list) => {
       // A split has no new text, so it must not overwrite what others wrote.
       submit({ type: 'edit', id, revision, was, text: first.text, ...(isSplit && unlessChanged(list, id, 'text')) })
       if (first.done) submit({ type: 'check', id, done: true })
-      this.#added = addAll(submit, id, more)
+      this.#addAll(submit, list, id, more, duplicates)
     })
-    const toast = more.length > 0 && !isSplit ? this.toast({ is: 'added', count: more.length }) : null
-    this.#pushUndo(inverses, 'edit', toast, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
+    const summary = this.#addSummary(more.length, more.length > 0 && !isSplit, duplicates)
+    this.#finish(step, 'edit', summary, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
   }
 
   join({ id, below, to, revision, was, text }: Omit<Extract<Action, { do: 'join' }>, 'do'>): void {
     const rows = [to, id]
-    const inverses = this.#submitSequence((submit) => {
+    const step = this.#submitSequence((submit) => {
       submit({ type: 'edit', id: to, revision, was, text, if: [conditionOf({ id, text: below, done: false })] })
       submit({ type: 'delete', id })
     }, rows)
-    this.#pushUndo(inverses, 'edit', null, { rows })
+    this.#finish(step, 'edit', null, { rows })
   }
 
   do(command: Command, label: string): void {
@@ -143,33 +174,30 @@ export class Edits {
     const item = visibleItem(this.view().overlay.list, id)
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
-    const { back } = this.#submit({ type: 'delete', id, if: [seen] }, this.view().overlay.list)
-    if (back !== null) this.#pushUndo([back], 'delete', this.toast({ is: 'deleted', text }))
+    const step = this.#submitSequence((submit) => submit({ type: 'delete', id, if: [seen] }))
+    if (step.inverses.length > 0) this.#finish(step, 'delete', { is: 'deleted', text })
   }
 
   allDone(what: 'untick-done' | 'delete-done'): void {
     const done = this.view().overlay.items.filter((item) => item.done)
     if (done.length === 0) return
     const isDeleted = what === 'delete-done'
-    const inverses = this.#submitSequence((submit, list) => {
+    const step = this.#submitSequence((submit, list) => {
       for (const { id } of done)
         submit(isDeleted ? { type: 'delete', id } : { type: 'check', id, done: false, ...unlessChanged(list, id, 'done') })
     })
-    const toast = this.toast({ is: isDeleted ? 'deleted-done' : 'unticked', count: done.length })
-    this.#pushUndo(inverses, isDeleted ? 'delete' : 'check', toast)
+    this.#finish(step, isDeleted ? 'delete' : 'check', { is: isDeleted ? 'deleted-done' : 'unticked', count: done.length })
   }
 
   /** Undoes the newest step, or the one that this toast is about. */
   undo(of: ToastId | null): void {
     const at = of === null ? this.#undo.length - 1 : this.#undo.findIndex(({ toast }) => toast === of)
     if (of !== null) this.dismissToast(of)
-    const isUndone = this.#revertStep(this.#undo, at, this.#redo)
-    this.toast({ is: isUndone === null ? 'nothing-to-undo' : isUndone ? 'undone' : 'full' })
+    this.#revertStep('undo', at)
   }
 
   redo(): void {
-    const isRedone = this.#revertStep(this.#redo, this.#redo.length - 1, this.#undo)
-    this.toast({ is: isRedone === null ? 'nothing-to-redo' : isRedone ? 'redone' : 'full' })
+    this.#revertStep('redo', this.#redo.length - 1)
   }
 
   /** Applies commands that adopt the values of another copy of the list. Edits are rebased on the item's current revision. */
@@ -183,9 +211,9 @@ export class Edits {
   }
 
   /** Submits several commands as one step for Undo. */
-  submitAsOneStep(commands: readonly Command[], toast: ToastId | null = null): void {
-    const inverses = this.#submitSequence((submit) => commands.forEach(submit))
-    this.#pushUndo(inverses, 'edit', toast)
+  submitAsOneStep(commands: readonly Command[], summary: StepSummary | null = null): void {
+    const step = this.#submitSequence((submit) => commands.forEach(submit))
+    this.#finish(step, 'edit', summary)
   }
 
   /** Submits a refused command again. If its item no longer exists, the text becomes a new item. */
@@ -232,30 +260,70 @@ export class Edits {
 
   /** Handles the result of one of this page's commands. Refused text stays on the page until the user dismisses it. */
   handleResult({ session, seq, bytes }: PendingCommand, result: CommandResult): void {
-    if (result.ok) return
+    const id = commandId(session, seq)
+    const known = this.#outcomes.get(id)
+    this.#outcomes.delete(id)
+    if (result.ok) {
+      this.#unapplied.delete(id)
+      if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'left-alone')) {
+        this.removeToasts('left-alone')
+        if (!this.#reportFailures(known) && known.announced !== null)
+          this.#toasts.unshift({ ...known.announced.summary, id: known.announced.toast })
+      }
+      return
+    }
     const command = this.#client.replica.readOwn(bytes)
     if (command === null) return
-    const why = visibleRefusal(result.reason)
-    const id = commandId(session, seq)
-    // Below level 5 the sender skips a command whose condition fails.
-    const isOutdated = result.reason === 'changed' || (result.reason === 'skipped' && command.if !== undefined)
-    if (isOutdated) this.#reportLeftAlone(command, id)
-    if (result.reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#reportUnsure(command)
-    if (why !== null) this.#refuse(command, id, why)
+    const { reason } = result
+    const why = visibleRefusal(reason)
+    if (reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#reportUnsure(command)
+    else if (why !== null) this.#refuse(command, id, why)
+    if (reason === 'unknown') return
+    this.#unapplied.add(id)
+    // Below level 5 the sender skips a command whose condition fails. Any other skipped command was lost, which no user caused.
+    if (reason === 'skipped' && command.if === undefined) return
+    const outcome = known ?? new StepOutcome(this.#authorOf)
+    if (outcome.refused(command, id, reason, this.#client.replica.agreed) && outcome.causes.length > 0) this.#reportFailures(outcome)
   }
 
-  /** Adds the item to the single `left-alone` toast. A lost race to take an item is reported by `Takes` instead. */
-  #reportLeftAlone(command: Command, id: CommandId): void {
-    this.#unapplied.add(id)
-    if (command.type === 'take' && command.back === undefined) return
-    const slot = 'id' in command ? this.#client.replica.agreed.order.find(command.id) : null
-    if (command.type === 'rename') this.toast({ is: 'nothing-to-undo' })
-    if (slot === null || (slot.deleted && command.if !== undefined)) return
-    const isAsWanted = command.type === 'check' ? slot.item.done === command.done : command.type === 'restore' && !slot.deleted
-    if (isAsWanted) return
+  /** Adds a step's failures to the single `left-alone` toast. Returns false if there are none to show. */
+  #reportFailures(outcome: StepOutcome): boolean {
     if (!this.#toasts.some(({ is }) => is === 'left-alone')) this.#leftAlone.clear()
-    this.#leftAlone.set(slot.item.id, slot.item.text)
-    this.toast({ is: 'left-alone', count: this.#leftAlone.size, texts: [...this.#leftAlone.values()].slice(0, NAMED_MAX) })
+    const all = [...this.#leftAlone.add(outcome)].flatMap(({ causes }) => causes)
+    if (all.length === 0) return false
+    const causes = [...new Map(all.filter((one) => one !== null).map((one) => ['id' in one ? one.id : one.why, one])).values()]
+    const summary = this.#leftAlone.size === 1 ? outcome.summary : null
+    if (summary === null && causes.length === 0) this.removeToasts('deleted', 'brought-back')
+    else this.toast({ is: 'left-alone', causes, summary, of: outcome.announced?.toast ?? null })
+    return true
+  }
+
+  /** Tells the user what a step did, as far as that can be foreseen. Returns the id under which a toast can undo it. */
+  #announce(outcome: StepOutcome, summary: StepSummary | null): ToastId | null {
+    if (summary !== null) outcome.announced = { summary, toast: this.toast(summary) }
+    if (outcome.causes.length > 0) this.#reportFailures(outcome)
+    return outcome.announced?.toast ?? null
+  }
+
+  #finish({ inverses, outcome }: Submitted, label: string, summary: StepSummary | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
+    this.#pushUndo(inverses, label, this.#announce(outcome, summary), more)
+  }
+
+  #addAll(submit: Submit, list: List, after: ItemId | null, items: readonly NewItem[], { untick = [] }: DuplicateLines): void {
+    for (const { id } of untick) submit({ type: 'check', id, done: false })
+    this.#added = after
+    for (const { text, done } of items) {
+      const id = submit({ type: 'add', after: this.#added, text })
+      // A refused line is no anchor: the lines below it would be refused too.
+      if (id === null || list.order.find(id) === null) continue
+      if (done) submit({ type: 'check', id, done })
+      this.#added = id
+    }
+  }
+
+  #addSummary(count: number, isBulk: boolean, { untick = [], skipped = [], repeated = [] }: DuplicateLines): StepSummary | null {
+    const hasDuplicates = untick.length + skipped.length + repeated.length > 0
+    return isBulk || hasDuplicates ? { is: 'added', count, untick, skipped, repeated, after: this.#added } : null
   }
 
   /** True if the item that this `deleted` toast is about has been restored. */
@@ -273,37 +341,49 @@ export class Edits {
   }
 
   #refuse(command: Command, id: string, why: EditRefusal): void {
-    const text = command.type === 'restore' ? this.#deletions.textOf(command.id) : 'text' in command ? command.text : null
+    // An untick asks for the item, so it is offered again if another user has deleted it.
+    const isWanted = command.type === 'restore' || (command.type === 'check' && !command.done && command.back === undefined)
+    const { agreed } = this.#client.replica
+    const known = isWanted ? (agreed.order.find(command.id)?.item.text ?? this.#deletions.textOf(command.id)) : null
+    const text = 'text' in command ? command.text : known
     if (text === null) return
     const item = subjectOf(command, id) ?? id
-    const { agreed } = this.#client.replica
     const last = agreed.view().items.at(-1)?.id ?? null
     const wanted = command.type !== 'add' ? visibleBefore(agreed, item) : command.after === END ? last : command.after
-    const done = agreed.order.find(item)?.item.done ?? false
+    const done = command.type !== 'check' && agreed.order.find(item)?.item.done === true
     const drawn: Item = { id: item, text, revision: 0, done, standing: { is: 'refused', why, by: this.#deletedBy(item) } }
     this.#refused.set(item, { item: drawn, after: wanted })
   }
 
   /**
-   * Submits commands that build on each other, and returns their inverses in the order in which to submit them. With `rows`, each command
-   * is conditional on these rows being as the previous command left them, so a row is deleted only once its text is in the other row.
+   * Submits commands that build on each other. With `rows`, each command is conditional on these rows being as the previous command left
+   * them, so a row is deleted only once its text is in the other row.
    */
-  #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): readonly Command[] {
+  #submitSequence(build: (submit: Submit, list: List) => void, rows: readonly ItemId[] = []): Submitted {
     // Each command needs the list as the previous ones leave it, and `view` would replay all pending commands for each. So they are
     // applied to the overlay here. Each one also outdates the overlay's key, so the next `view` resets it.
     const { list } = this.view().overlay
     const inverses: Command[] = []
+    const outcome = new StepOutcome(this.#authorOf)
     let isBroken = false
     build((wanted) => {
       if (isBroken) return null
       const command = withRowConditions(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
-      const isApplied = id !== null && list.apply(this.#client.replica.level, command, { id }).ok
-      isBroken = !isApplied && rows.length > 0
+      const result = id === null ? null : list.apply(this.#client.replica.level, command, { id })
+      const reason: Refusal | null = result === null ? 'too-long' : result.ok ? null : result.reason
+      const key = id ?? `unsent.${this.#nextToast++}`
+      outcome.submitted(command, key)
+      if (id !== null) this.#outcomes.set(id, outcome)
+      if (reason !== null) {
+        this.#unapplied.add(key)
+        outcome.refused(command, key, reason, list)
+      }
+      isBroken = reason !== null && rows.length > 0
       if (back !== null) inverses.push(back)
       return id
     }, list)
-    return inverses.toReversed()
+    return { inverses: inverses.toReversed(), outcome }
   }
 
   /** `before`: the list as the user sees it. */
@@ -317,11 +397,14 @@ export class Edits {
       return { id: null, back: null }
     }
     const id = commandId(given.session, given.seq)
-    const slot = command.type === 'delete' || command.type === 'restore' ? before.order.find(command.id) : null
+    const slot = command.type === 'delete' || command.type === 'restore' || command.type === 'check' ? before.order.find(command.id) : null
     if (slot !== null) this.#deletions.remember(slot)
     // A command is applied only after it is persisted, so `before` is still what the user saw.
     const back = inverse(before, command, id)
-    return { id, back: back === null ? null : guarded(back, before) }
+    if (back === null) return { id, back }
+    const undo = guarded(back, before)
+    this.#reverts.set(undo, id)
+    return { id, back: undo }
   }
 
   #pushUndo(commands: readonly Command[], label: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
@@ -332,24 +415,33 @@ export class Edits {
     this.#redo = []
   }
 
-  /**
-   * Reverts a step and pushes its inverse onto `to`. Returns false if the item limit prevents it, and null if there is nothing to revert.
-   */
-  #revertStep(from: UndoStep[], at: number, to: UndoStep[]): boolean | null {
+  /** Reverts a step, pushes its inverse onto the other stack, and reports the outcome. */
+  #revertStep(what: 'undo' | 'redo', at: number): void {
+    const [from, to] = what === 'undo' ? [this.#undo, this.#redo] : [this.#redo, this.#undo]
     const step = from[at]
-    if (step === undefined) return null
+    if (step === undefined) return void this.toast({ is: `nothing-to-${what}` })
     const { label, stood = null, rows = [] } = step
-    const applied = step.commands.filter((command) => !('back' in command && this.#unapplied.has(command.back?.from ?? '')))
+    const seen = this.view().overlay.list
+    const applied = withoutUnticksOfKept(step.commands, seen).filter((command) => !this.#unapplied.has(this.#reverts.get(command) ?? ''))
     const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
-    if (!this.#deletions.fitsLimit(commands, this.view().overlay.list)) return false
+    if (!this.#deletions.fitsLimit(commands, seen)) return void this.toast({ is: 'full' })
     from.splice(at, 1)
-    if (commands.length === 0) return null
-    const inverses = this.#submitSequence((submit, list) => this.#deletions.submitStep(commands, list, submit), rows)
+    if (commands.length === 0) return void this.toast({ is: `nothing-to-${what}`, hadNoEffect: true })
+    const { inverses, outcome } = this.#submitSequence((submit, list) => this.#deletions.submitStep(commands, list, submit), rows)
     to.push({ commands: inverses, label, toast: null, rows })
     if (stood !== null)
       this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: stood }].slice(-UNDO_MAX)
-    return true
+    this.#announce(outcome, { is: what === 'undo' ? 'undone' : 'redone' })
   }
+}
+
+/** An item that was added ticked is unticked before it is removed. If another user's change keeps it on the list, it keeps its tick too. */
+function withoutUnticksOfKept(commands: readonly Command[], seen: List): readonly Command[] {
+  const added = new Set(commands.flatMap((command) => (command.type === 'delete' && command.untouched === true ? command.id : [])))
+  return commands.filter((command) => {
+    const slot = command.type === 'check' && added.has(command.id) ? seen.order.find(command.id) : null
+    return slot === null || !isChangedBeyondTick(slot)
+  })
 }
 
 /**
@@ -376,14 +468,4 @@ function withRowConditions(rows: readonly ItemId[], command: Command, seen: List
 function unlessChanged(seen: List, id: ItemId, what: 'text' | 'done'): { readonly back?: Back } {
   const slot = seen.order.find(id)
   return slot === null ? {} : { back: { from: slot.setBy[what], to: null } }
-}
-
-function addAll(submit: Submit, after: ItemId | null, items: readonly NewItem[]): ItemId | null {
-  let anchor = after
-  for (const { text, done } of items) {
-    const id = submit({ type: 'add', after: anchor, text })
-    if (id !== null && done) submit({ type: 'check', id, done })
-    anchor = id ?? anchor
-  }
-  return anchor
 }

@@ -53,7 +53,8 @@ export function deletedAt(past: ListHistory | null, item: CommandId): Millis | n
   return timeOf(past?.of(item).findLast(({ did }) => did === 'deleted')?.at ?? null)
 }
 
-function stateOf({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>): keyof typeof CHANGES {
+/** The event that left this property as it is. */
+export function stateOf({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>): keyof typeof CHANGES {
   if (what === 'text') return 'edited'
   if (what === 'done') return item.done ? 'finished' : 'reopened'
   if (what === 'presence') return deleted ? 'deleted' : 'restored'

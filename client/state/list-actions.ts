@@ -10,9 +10,9 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
   const { edits } = list
   switch (action.do) {
     case 'add':
-      return edits.add(action.after, action.items, action.stood, action.follows)
+      return edits.add(action.after, action.items, action.stood, action.follows, action)
     case 'paste':
-      return edits.paste(action.id, action, action.items, action.isSplit)
+      return edits.paste(action.id, action, action.items, action.isSplit, action)
     case 'join':
       return edits.join(action)
     case 'edit':
@@ -70,5 +70,5 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
 function bringBack(edits: Edits, { id, text }: { readonly id: ItemId; readonly text?: string }): void {
   const slot = edits.view().overlay.list.order.find(id)
   if (text === undefined) edits.do({ type: 'restore', id }, 'restore')
-  else if (slot !== null) edits.submitAsOneStep(restoreTextCommands(slot, text), edits.toast({ is: 'brought-back', text }))
+  else if (slot !== null) edits.submitAsOneStep(restoreTextCommands(slot, text), { is: 'brought-back', text })
 }

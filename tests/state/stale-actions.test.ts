@@ -1,10 +1,16 @@
 /** A phone acts on an outdated list while it is offline, and reconnects after the laptop has changed the same items. */
 import { describe, expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
+import { toastText } from '../../client/ui/messages/items.ts'
+import { withoutIsolates } from '../../client/ui/messages/user-text.ts'
+import type { Person } from '../../client/view.ts'
 import { CONDITION_LEVEL, REPLICA } from '../../shared/limits.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { BrowsersFixture } from '../supervisor/fixture.ts'
+
+/** The laptop's user. */
+const BEN: Person = { id: 'ben', name: 'Ben', flag: { hue: 'plum', pattern: 'disc' } }
 
 /** `level` is the highest level that the laptop's build supports. A text that begins with ✓ is a done item. */
 async function open(level: number, ...texts: readonly string[]) {
@@ -22,7 +28,7 @@ async function open(level: number, ...texts: readonly string[]) {
   let away: Edits | null = null
   const openPhone = async (tab: string): Promise<ListClient> => {
     const list = await fixture.tab(fixture.phone, tab, () => {}, { handleResult: (command, result) => away?.handleResult(command, result) })
-    away = new Edits(list)
+    away = new Edits(list, undefined, undefined, (id) => (list.proposals.isOwn(id.slice(0, id.lastIndexOf('.'))) ? 'me' : BEN))
     return list
   }
   let phone = await openPhone('b')
@@ -44,6 +50,8 @@ async function open(level: number, ...texts: readonly string[]) {
   return {
     remove: (text: string) => void laptop.submit(packCommand({ type: 'delete', id: item(home, text).id })),
     away: () => away!,
+    home,
+    message: () => away!.toasts.map((toast) => withoutIsolates(toastText(toast))).join(' | '),
     settle,
     id: (text: string) => item(away!, text).id,
     saw: (text: string) => saw(away!, text),
@@ -76,7 +84,7 @@ async function open(level: number, ...texts: readonly string[]) {
   }
 }
 
-const leftAlone = (...texts: readonly string[]) => [{ is: 'left-alone', count: texts.length, texts }]
+const leftAlone = (...texts: readonly string[]) => [{ is: 'left-alone', causes: texts.map((text) => ({ text })) }]
 
 describe.each([
   ['C30: checked by the state machine', CONDITION_LEVEL],
@@ -207,5 +215,103 @@ describe.each([
     await settle()
     away().delete(id('Oat milk'), 'Milk')
     expect(await settle()).toBe('Oat milk')
+  })
+})
+
+describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outcome, at level %i', (level) => {
+  const lines = (...texts: readonly string[]) => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
+
+  test('a partial undo names the item, the person and the change at once, and its redo succeeds', async () => {
+    const { away, settle, tick, message } = await open(level, 'Tent')
+    away().add(null, lines('Plates', 'Cups', 'Forks'), '')
+    await settle()
+    tick('Cups', true)
+    await settle()
+    away().undo(null)
+    expect(message()).toBe('Undone. “Cups” stays, because Ben ticked it.')
+    expect([await settle(), message()]).toEqual(['✓Cups, Tent', 'Undone. “Cups” stays, because Ben ticked it.'])
+    away().redo()
+    expect([await settle(), message()]).toEqual(['Plates, ✓Cups, Forks, Tent', 'Redone'])
+  })
+
+  test('an undo that fails after reconnecting corrects its message, and leaves nothing to redo', async () => {
+    const { away, settle, apart, rewrite, message } = await open(level, 'Tent')
+    away().add(null, lines('Cups'))
+    await settle()
+    await apart(() => {
+      rewrite('Cups', 'Six cups')
+      away().undo(null)
+      expect(message()).toBe('Undone')
+    })
+    expect(message()).toBe('Could not undo. “Six cups” stays, because Ben changed it.')
+    away().redo()
+    expect(message()).toBe('Nothing to redo. That change had no effect.')
+  })
+
+  test('an item that was added ticked keeps its tick if undo has to leave it', async () => {
+    const { away, settle, home, id, message } = await open(level, 'Tent')
+    away().add(null, lines('✓Cups', 'Forks'), '')
+    await settle()
+    home.do({ type: 'move', id: id('Cups'), after: id('Tent') }, 'move')
+    await settle()
+    away().undo(null)
+    expect([await settle(), message()]).toEqual(['Tent, ✓Cups', 'Undone. “Cups” stays, because Ben moved it.'])
+  })
+
+  test('undoing a tick of a deleted item, or a name that was replaced, says why it failed', async () => {
+    const { away, settle, home, id, remove, message } = await open(level, 'Tent')
+    away().do({ type: 'rename', name: 'Trip' }, 'rename')
+    away().do({ type: 'check', id: id('Tent'), done: true }, 'check')
+    await settle()
+    remove('Tent')
+    home.do({ type: 'rename', name: 'Camp' }, 'rename')
+    await settle()
+    away().undo(null)
+    expect([await settle(), message(), away().refused]).toEqual(['', 'Could not undo. “Tent” was skipped, because Ben deleted it.', []])
+    away().undo(null)
+    await settle()
+    expect(message()).toBe('Could not undo. Ben renamed the list to “Camp”.')
+  })
+
+  test("a toast's undo names the user's own later change", async () => {
+    const { away, settle, id, message } = await open(level, 'Tent')
+    away().add(null, lines('Cups', 'Forks'), '')
+    const toast = away().toasts[0]!.id
+    away().do({ type: 'check', id: id('Cups'), done: true }, 'check')
+    away().undo(toast)
+    expect([await settle(), message()]).toEqual(['✓Cups, Tent', 'Undone. “Cups” stays, because you ticked it.'])
+  })
+
+  test.each([
+    ['delete-done', ['Milk'], 'Deleted 1 done item. “Milk” stays, because Ben unticked it.'],
+    ['delete-done', ['Milk', 'Eggs'], 'Nothing deleted. “Milk” stays, because Ben unticked it. “Eggs” stays, because Ben unticked it.'],
+    ['untick-done', ['Milk'], 'Unticked 1 item. “Milk” was skipped, because Ben deleted it.'],
+    ['untick-done', ['Milk', 'Eggs'], expect.stringMatching(/^Nothing unticked\. “Milk”/)],
+  ] as const)('%s counts only what took effect when Ben has changed %j', async (action, changed, expected) => {
+    const { away, apart, tick, remove, message } = await open(level, '✓Milk', '✓Eggs')
+    await apart(() => {
+      for (const text of changed)
+        if (action === 'delete-done') tick(text, false)
+        else remove(text)
+      away().allDone(action)
+    })
+    expect(message()).toEqual(expected)
+  })
+
+  test('an item that was asked for again is offered to the user if it was deleted meanwhile', async () => {
+    const { away, apart, id, remove, message } = await open(level, '✓Butter')
+    await apart(() => {
+      remove('Butter')
+      away().add(null, lines('Jam'), '', false, { untick: [{ id: id('Butter'), text: 'Butter' }] })
+      expect(message()).toBe('Added 1 item. Unticked “Butter”.')
+    })
+    expect(message()).toBe('Added 1 item. “Butter” was skipped, because Ben deleted it.')
+    expect(away().refused).toMatchObject([{ item: { text: 'Butter', done: false, standing: { why: 'deleted' } } }])
+  })
+
+  test('a paste counts only the lines that fit, and adds those below a line that is too long', async () => {
+    const { away, settle, message } = await open(level, 'Tent')
+    away().add(null, lines('Cups', 'x'.repeat(2_001), 'Forks'), '')
+    expect([await settle(), message()]).toEqual(['Cups, Forks, Tent', expect.stringMatching(/^Added 2 items\. Too long/)])
   })
 })

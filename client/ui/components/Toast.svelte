@@ -3,15 +3,15 @@
   import { showCaret } from '../rows/caret.ts'
   import Icon from './Icon.svelte'
   import UserText from './UserText.svelte'
+  import type { ToastButton } from '../list/toast-actions.ts'
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
     words: string
-    label: string | null
-    onact: () => void
+    buttons: readonly ToastButton[]
     onend: () => void
   }
-  let { words, label, onact, onend }: Props = $props()
+  let { words, buttons, onend }: Props = $props()
 
   /** Scrolls so that the toast does not cover the row being edited. */
   function uncoverCaret(): void {
@@ -20,7 +20,7 @@
   }
 
   let isHeld = $state(false)
-  let durationMs = $derived(label === null ? 6_000 : 10_000)
+  let durationMs = $derived(buttons.length === 0 ? 6_000 : 10_000)
   $effect(() => {
     if (isHeld) return
     const timer = setTimeout(onend, durationMs)
@@ -39,12 +39,12 @@
   onanimationend={uncoverCaret}
   {@attach uncoverCaret}
 >
-  <span><UserText {words} /></span>
-  {#if label === null}
-    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}><Icon name="close" /></button>
+  <span class:long={buttons.length > 1 && words.length > 30}><UserText {words} /></span>
+  {#each buttons as { label, act } (label)}
+    <button type="button" class="button small act" onclick={act}>{label}</button>
   {:else}
-    <button type="button" class="button small act" onclick={onact}>{label}</button>
-  {/if}
+    <button type="button" class="button small square" aria-label={GENERAL.dismiss} onclick={onend}><Icon name="close" /></button>
+  {/each}
 </div>
 
 <style>
@@ -81,6 +81,10 @@
     min-width: min(8rem, 100vw - 8rem);
     overflow-wrap: anywhere;
     padding-block: 0.375rem;
+  }
+  /* Two buttons beside a long text would leave it a narrow column. */
+  .long {
+    flex-basis: auto;
   }
   .button {
     color: inherit;

@@ -71,7 +71,8 @@ export interface ImportProps extends Record<string, unknown> {
   readonly what: readonly File[] | string | null
   /** The items already on the list. */
   readonly items: readonly Item[]
-  readonly onadd: (items: readonly NewItem[]) => void
+  /** `skipped`: the lines that were left out because the list has them. */
+  readonly onadd: (items: readonly NewItem[], skipped: readonly NewItem[]) => void
   readonly onclose: () => void
 }
 

@@ -146,7 +146,7 @@ function userNameEntry(me: Person, controls: Controls): MenuEntry {
 }
 
 async function copy(text: string, controls: Controls, copied: string = GENERAL.textCopied): Promise<void> {
-  controls.showToast((await copyText(text)) ? copied : GENERAL.notCopied)
+  controls.showToast((await copyText(text)) ? copied : GENERAL.textNotCopied)
 }
 
 /** Copies the whole list to the clipboard, formatted for a chat message. */

@@ -7,12 +7,13 @@
   import type { ImportProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
-  import { searchKey } from '../list/search-key.ts'
+  import { Duplicates } from '../list/duplicates.ts'
   import { GENERAL } from '../messages/general.ts'
   import { addItemsLabel, IMPORT_EXPORT, lineCountText, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { linesOfLists, listsInFiles } from '../../import/found-lists.ts'
   import type { ImportedLine } from '../../import/types.ts'
+  import type { NewItem } from '../../view.ts'
   import { ColumnChoice } from './column-choice.svelte.ts'
   import ColumnPicker from './ColumnPicker.svelte'
   import PreviewLine from './PreviewLine.svelte'
@@ -32,15 +33,20 @@
   )
   /** Indexes of the lines whose default inclusion the user has toggled. */
   let toggled = $derived(emptySetFor(found))
-  let existing = $derived(new Set(items.map((item) => searchKey(item.text).trim())))
+  let existing = $derived(new Duplicates().of(items))
   let lines = $derived(
     found.map((line, at) => {
       const why = exclusionReason(line)
-      return { ...line, why, isTaken: line.text.length <= TEXT_MAX && (why === null) !== toggled.has(at) }
+      return {
+        ...line,
+        why,
+        outcome: existing.outcomeOf(line),
+        isTaken: line.text.length <= TEXT_MAX && (why === null) !== toggled.has(at),
+      }
     }),
   )
   let taken = $derived(lines.filter(({ isTaken }) => isTaken))
-  let excess = $derived(items.length + taken.length - ITEMS_MAX)
+  let excess = $derived(items.length + existing.plan(taken, true).items.length - ITEMS_MAX)
 
   function emptySetFor(_: readonly ImportedLine[]): ReadonlySet<number> {
     return new Set()
@@ -49,7 +55,7 @@
   function exclusionReason(line: ImportedLine): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
     if (line.heading) return IMPORT_EXPORT[line.kind ?? 'heading']
-    return existing.has(searchKey(line.text).trim()) ? GENERAL.onTheListAlready : null
+    return existing.outcomeOf(line) === 'skip' ? GENERAL.onTheListAlready : null
   }
 
   function toggle(at: number): void {
@@ -62,7 +68,9 @@
   if (what !== null) void sources.load(what)
 
   function add(): void {
-    onadd(taken.map(({ text: words, done }) => ({ text: words, done })))
+    const asItem = ({ text, done }: NewItem): NewItem => ({ text, done })
+    const skipped = lines.filter(({ isTaken, heading, outcome }) => !isTaken && !heading && outcome === 'skip')
+    onadd(taken.map(asItem), skipped.map(asItem))
   }
 </script>
 
@@ -76,6 +84,7 @@
       {#each lines as line, at (at)}
         <PreviewLine text={line.text} done={line.done} isTaken={line.isTaken}>
           {#if line.isTaken}
+            {#if line.outcome === 'untick'}<small class="note">{GENERAL.willBeUnticked}</small>{/if}
             <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(line.text)} onclick={() => toggle(at)}
               ><Icon name="close" /></button
             >
@@ -125,6 +134,10 @@
   .preview .button {
     flex: none;
     margin-inline-start: auto;
+  }
+  .note {
+    max-width: 45%;
+    text-align: end;
   }
   .trouble {
     color: var(--trouble);

@@ -10,15 +10,13 @@
   import { isSticking, ListEnd } from './list-end.svelte.ts'
   import { handleInput } from '../rows/line-breaks.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
-  import { Duplicates } from './search-key.ts'
   import { linesIn } from '../../text/clean.ts'
   import { handlePaste } from '../browser/paste.ts'
   import { refuseHugeText } from '../browser/size-guard.ts'
   import { itemsOf } from '../../text/pasted.ts'
-  import type { Item, NewItem } from '../../view.ts'
-  import { short, GENERAL } from '../messages/general.ts'
+  import type { NewItem } from '../../view.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
-  import { isolate } from '../messages/user-text.ts'
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 
@@ -31,15 +29,15 @@
   let text = $derived(drafts.box)
   let placeholder = $derived(empty ? GENERAL.whatDoWeNeed : GENERAL.addAnItem)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
-  const duplicates = new Duplicates()
-  let duplicate = $derived(duplicates.find(controls.order.latest, text))
+  let duplicate = $derived(text.trim() === '' ? null : controls.duplicates.find(text))
   let field = $state<HTMLTextAreaElement | null>(null)
 
   const end = new ListEnd(() => controls.lastOpen)
 
   /** `previous`: the field's text before a list was pasted, which undo restores. */
   function add(all: string | readonly NewItem[], previous: string | null = null): void {
-    end.isHere = true
+    // An unticked item stays where it is, so there is no new row to scroll to.
+    if (all !== text || duplicate?.done !== true) end.isHere = true
     controls.addAtEnd(all, previous)
     drafts.box = ''
   }
@@ -58,17 +56,6 @@
   function press(): void {
     if (text.trim() !== '') add(text)
     field?.focus()
-  }
-
-  /** Unticks the existing item instead of adding a duplicate. Shows a toast, because the item may be hidden or off screen. */
-  function reopen(item: Item): void {
-    controls.check(item.id, false)
-    drafts.box = ''
-    field?.focus()
-    controls.showToast(ITEM.openAgain(isolate(short(item.text))), GENERAL.show, () => {
-      controls.toast = null
-      controls.focus(item.id)
-    })
   }
 
   /** If the box is not sticky, the browser scrolls to it on focus, and rows laid out only then may push it out of view again. */
@@ -132,14 +119,13 @@
   <span class="there">
     <span role="status">{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span>
     {#if duplicate?.done === true}
-      {@const item = duplicate}
       <button
         type="button"
         class="button small text"
-        aria-label={ITEM.untick(item.text)}
+        aria-label={ITEM.untick(duplicate.text)}
         onpointerdown={keepFocus}
         onmousedown={keepFocus}
-        onclick={() => reopen(item)}>{GENERAL.untick}</button
+        onclick={press}>{GENERAL.untick}</button
       >
     {/if}
   </span>

@@ -41,7 +41,7 @@
   import { settings } from '../settings.svelte.ts'
   import Title from './Title.svelte'
   import Toast from '../components/Toast.svelte'
-  import { handleToastAction, toastLabel } from './toast-actions.ts'
+  import { toastButtons } from './toast-actions.ts'
   import type { Item, Screen, Action } from '../../view.ts'
   import WaitingForPeers from '../cluster/WaitingForPeers.svelte'
   import { joinStatusText } from '../messages/cluster.ts'
@@ -288,14 +288,17 @@
   {#if editedItem !== null}<MobileToolbar {controls} item={editedItem} />{/if}
   {#if controls.toast !== null}
     {@const own = controls.toast}
-    {#key own}<Toast words={own.words} label={own.label} onact={own.act} onend={() => (controls.toast = null)} />{/key}
+    {#key own}<Toast
+        words={own.words}
+        buttons={own.label === null ? [] : [{ label: own.label, act: own.act }]}
+        onend={() => (controls.toast = null)}
+      />{/key}
   {:else if toast !== null}
     {@const { id } = toast}
     {#key id}
       <Toast
         words={toastText(toast)}
-        label={toastLabel(toast)}
-        onact={() => handleToastAction(toast, controls, onaction)}
+        buttons={toastButtons(toast, controls, onaction)}
         onend={() => onaction({ do: 'dismiss-toast', toast: id })}
       />
     {/key}

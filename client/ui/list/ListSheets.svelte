@@ -19,9 +19,9 @@
 
   let items = $derived('items' in view.list ? view.list.items : [])
 
-  function add(more: readonly NewItem[]): void {
+  function add(more: readonly NewItem[], skipped: readonly NewItem[]): void {
     controls.sheet = null
-    controls.addAtEnd(more, '')
+    controls.addImported(more, skipped)
   }
 
   function onclose(): void {

@@ -150,6 +150,12 @@ export class Controls extends RowEditing {
     this.add(this.items.at(-1)?.id ?? null, typeof what === 'string' ? linesOf(what) : what, stood)
   }
 
+  /** Adds the lines that the user chose in the import preview. `skipped`: the duplicates that were left out there. */
+  addImported(lines: readonly NewItem[], skipped: readonly NewItem[]): void {
+    const plan = this.duplicates.plan(lines, true)
+    this.addPlanned(this.items.at(-1)?.id ?? null, { ...plan, skipped: [...skipped, ...(plan.skipped ?? [])] }, '')
+  }
+
   /** Opens the import preview for files or text. With null, the user picks the source there. */
   openImport(what: readonly File[] | string | null): void {
     this.importSource = what

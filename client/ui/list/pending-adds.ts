@@ -1,7 +1,7 @@
 /** Tracks items that were submitted but are not in the view yet, so that focus and the draft row can move below them when they appear. */
 import type { SteadyOrder } from '../rows/steady-order.svelte.ts'
 import { arrivedAfter } from '../rows/order.ts'
-import type { Item, ItemId, NewItem, Action } from '../../view.ts'
+import type { Additions, Item, ItemId, Action } from '../../view.ts'
 
 /** How long to wait for an added item to appear in the view. */
 const WAIT_MAX_MS = 1_000
@@ -28,12 +28,11 @@ export class PendingAdds {
   }
 
   /** `stood`: the field's text before a list was pasted. Null if nothing was pasted. */
-  add(after: ItemId | null, items: readonly NewItem[], stood: string | null = null): void {
-    if (items.length === 0) return
+  add(after: ItemId | null, additions: Additions, stood: string | null = null): void {
     const follows = this.#isWaiting && this.#pending?.after === after
-    if (this.#isWaiting) this.#order.expectOwn()
-    else this.#await(after)
-    this.#action({ do: 'add', after, items, ...(follows && { follows }), ...(stood !== null && { stood }) })
+    if (!this.#isWaiting && additions.items.length > 0) this.#await(after)
+    else if (additions.items.length > 0 || additions.untick !== undefined) this.#order.expectOwn()
+    this.#action({ do: 'add', after, ...additions, ...(follows && { follows }), ...(stood !== null && { stood }) })
   }
 
   get #isWaiting(): boolean {

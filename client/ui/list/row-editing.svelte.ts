@@ -1,6 +1,7 @@
 /** Inline editing of rows: holds the text being typed, and turns it into actions. */
 import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
+import { duplicateKey, Duplicates } from './duplicates.ts'
 import { ItemIndex } from './item-index.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
@@ -9,7 +10,7 @@ import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
 import { SteadyOrder, focusOn, rowOf } from '../rows/steady-order.svelte.ts'
 import { clean } from '../../text/clean.ts'
-import type { Item, ItemId, NewItem, Action } from '../../view.ts'
+import type { Additions, Item, ItemId, NewItem, Action } from '../../view.ts'
 import { TEXT_MAX } from '../messages/items.ts'
 
 export abstract class RowEditing {
@@ -24,6 +25,7 @@ export abstract class RowEditing {
   protected readonly dispatch: (action: Action) => void
   /** The items in list order, which may differ from display order. */
   protected items: readonly Item[] = []
+  readonly #duplicates = new Duplicates()
   #editing = $state.raw<Editing | null>(null)
   /** The item that is being edited. It stays visible even if others delete or complete it. */
   protected readonly editedId = $derived(this.#editing?.what === 'item' ? this.#editing.id : null)
@@ -61,6 +63,11 @@ export abstract class RowEditing {
     if (where === null) return false
     if (editing?.what === 'item') return where.what === 'item' && where.id === editing.id
     return editing !== null && where.what === 'draft' && where.after === editing.after
+  }
+
+  /** The list's items by their text. Indexed on first use, so that opening a long list does not wait for it. */
+  get duplicates(): Duplicates {
+    return this.#duplicates.of(this.order.latest)
   }
 
   item(id: ItemId): Item | undefined {
@@ -154,7 +161,7 @@ export abstract class RowEditing {
     this.current = item.id
   }
 
-  /** Handles a list pasted into a row. The first entry replaces this row's text, and the others become items below it. */
+  /** Handles a list pasted into a row. The first line to add replaces this row's text, and the others become items below it. */
   pasteItems(items: readonly NewItem[]): void {
     const { editing } = this
     if (editing === null) return
@@ -165,8 +172,15 @@ export abstract class RowEditing {
     }
     const saw = editBase(this.#flush(editing))
     this.editing = null
+    // The row's own text stays in it, even if another item has the same.
+    const own = items.slice(0, 1).filter(({ text }) => duplicateKey(text) === duplicateKey(editing.text))
+    const others = new Duplicates().of(this.order.latest.filter(({ id }) => id !== editing.id))
+    const plan = others.plan(items.slice(own.length), false)
+    const lines = [...own, ...plan.items]
     this.order.expectOwn()
-    this.dispatch({ do: 'paste', id: editing.id, ...saw, items })
+    this.dispatch(
+      lines.length === 0 ? { do: 'add', after: editing.id, ...plan } : { do: 'paste', id: editing.id, ...saw, ...plan, items: lines },
+    )
     this.focus(editing.id)
   }
 
@@ -195,10 +209,15 @@ export abstract class RowEditing {
     return { ...editing, sent: clean(editing.text) }
   }
 
-  protected add(below: ItemId | null, items: readonly NewItem[], stood: string | null = null): void {
+  /** Adds typed or pasted lines. Only for a single typed line has the user seen the warning about a duplicate. */
+  protected add(below: ItemId | null, lines: readonly NewItem[], stood: string | null = null): void {
+    if (lines.length > 0) this.addPlanned(below, this.duplicates.plan(lines, stood === null && lines.length === 1), stood)
+  }
+
+  addPlanned(below: ItemId | null, additions: Additions, stood: string | null = null): void {
     // The ghost row of a deleted item exists only in this tab, so add after the item above it.
     const after = below !== null && this.ghost.is(below) ? predecessor(this.order.latest, below) : below
-    this.adding.add(after, items, stood)
+    this.adding.add(after, additions, stood)
   }
 
   protected resume(items: readonly Item[]): void {

@@ -2,7 +2,6 @@
  * Normalizes texts for search. Texts that look the same get the same key, whatever their Unicode encoding. Case, accents, invisible
  * characters, and the variants of spaces, dashes and quotes are ignored.
  */
-import { diffRows } from '../rows/diff.ts'
 import type { Item } from '../../view.ts'
 
 /** Fast path for plain ASCII, which covers nearly all English text and only needs upper-casing. */
@@ -73,37 +72,6 @@ type SearchedItem = Pick<Item, 'text'>
 export function matchesSearch(item: SearchedItem, queryKeys: readonly string[]): boolean {
   const key = keyOf(item)
   return queryKeys.every((query) => key.includes(query))
-}
-
-/** True if the item's trimmed search key equals `queryKey`, which must already be trimmed. */
-function isSame(item: Item, queryKey: string): boolean {
-  return keyOf(item).trim() === queryKey
-}
-
-/** Finds items by their whole text. It counts the items with each key, so that a text that is not on the list needs no search. */
-export class Duplicates {
-  #items: readonly Item[] = []
-  readonly #counts = new Map<string, number>()
-
-  /** An item with this text, preferably one that is not done. */
-  find(items: readonly Item[], text: string): Item | null {
-    const key = searchKey(text).trim()
-    if (key === '') return null
-    const { removed, added } = diffRows(this.#items, items)
-    this.#items = items
-    for (const item of removed) this.#count(item, -1)
-    for (const item of added) this.#count(item, 1)
-    if (!this.#counts.has(key)) return null
-    const same = items.filter((item) => isSame(item, key))
-    return same.find(({ done }) => !done) ?? same[0] ?? null
-  }
-
-  #count(item: Item, by: number): void {
-    const key = keyOf(item).trim()
-    const count = (this.#counts.get(key) ?? 0) + by
-    if (count === 0) this.#counts.delete(key)
-    else this.#counts.set(key, count)
-  }
 }
 
 function keyOf(item: SearchedItem): string {

@@ -1,19 +1,39 @@
-/** The label and the handler of a toast's button. */
+/** The buttons of a toast. */
 import type { Controls } from './controls.svelte.ts'
-import type { Toast, Action } from '../../view.ts'
+import type { Action, AddSummary, FailedStep, StepSummary, Toast, ToastId } from '../../view.ts'
 import { GENERAL } from '../messages/general.ts'
 import { ITEM } from '../messages/items.ts'
 
-/** Null if the toast has no button. */
-export function toastLabel({ is }: Toast): string | null {
-  if (is === 'unsure') return GENERAL.sendAgain
-  if (is === 'renamed') return ITEM.useMine
-  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'added' || is === 'brought-back' ? GENERAL.undo : null
+export interface ToastButton {
+  readonly label: string
+  readonly act: () => void
 }
 
-/** `onaction` receives the actions that are not edits of the list. */
-export function handleToastAction(toast: Toast, controls: Controls, onaction: (action: Action) => void): void {
-  if (toast.is === 'renamed') controls.action({ do: 'rename', name: toast.mine })
-  else controls.action(toast.is === 'unsure' ? { do: 'send-again', toast: toast.id } : { do: 'undo', of: toast.id })
-  onaction({ do: 'dismiss-toast', toast: toast.id })
+/** Each button also dismisses the toast. `onaction` receives the actions that are not edits of the list. */
+export function toastButtons(toast: Toast, controls: Controls, onaction: (action: Action) => void): readonly ToastButton[] {
+  const { id } = toast
+  return buttonsOf(toast, id, controls).map(({ label, act }) => ({
+    label,
+    act: () => {
+      act()
+      onaction({ do: 'dismiss-toast', toast: id })
+    },
+  }))
+}
+
+function buttonsOf(toast: Toast | StepSummary | FailedStep, id: ToastId, controls: Controls): readonly ToastButton[] {
+  const button = (label: string, action: Action): ToastButton => ({ label, act: () => controls.action(action) })
+  const undo = button(GENERAL.undo, { do: 'undo', of: id })
+  const { is } = toast
+  if (is === 'unsure') return [button(GENERAL.sendAgain, { do: 'send-again', toast: id })]
+  if (is === 'renamed') return [button(ITEM.useMine, { do: 'rename', name: toast.mine })]
+  if (is === 'left-alone') return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
+  if (is === 'added') return [...duplicateButtons(toast, controls), ...(toast.count > 0 || toast.untick?.length ? [undo] : [])]
+  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'brought-back' ? [undo] : []
+}
+
+/** Offers to add the skipped lines, or else to show the unticked item, which may be off screen. */
+function duplicateButtons({ skipped = [], untick = [], after = null }: AddSummary, controls: Controls): readonly ToastButton[] {
+  if (skipped.length > 0) return [{ label: GENERAL.addAnyway, act: () => controls.addPlanned(after, { items: skipped }) }]
+  return untick.slice(0, 1).map(({ id }) => ({ label: GENERAL.show, act: () => controls.focus(id) }))
 }

@@ -4,6 +4,7 @@ import { charactersFrom } from '../../text/graphemes.ts'
 import type { SizeFailure } from '../../text/size.ts'
 import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
 import { nameOf, sentences, short, authorName } from './general.ts'
+import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
 import { releasedText, TAKING } from './taking.ts'
 import { isolate } from './user-text.ts'
 
@@ -14,7 +15,6 @@ export const ITEMS_MAX = 5_000
 export const ITEM = textsOf('items')
 /** Texts for the bulk actions on done items. */
 export const ALL_DONE = textsOf('allDone')
-const FORMAT = textsOf('format')
 const TOASTS = textsOf('toasts')
 
 /** The label of the commit progress ring around a checkbox. */
@@ -67,15 +67,13 @@ export function refusalText(why: EditRefusal, by: Person | null, text = ''): str
 export function toastText(toast: Toast): string {
   switch (toast.is) {
     case 'deleted':
-      return TOASTS.deleted(isolate(short(toast.text)))
     case 'brought-back':
-      return TOASTS.broughtBack(isolate(short(toast.text)))
     case 'deleted-done':
-      return TOASTS.deletedDone(toast.count)
     case 'unticked':
-      return TOASTS.unticked(toast.count)
     case 'added':
-      return TOASTS.added(toast.count)
+    case 'undone':
+    case 'redone':
+      return phrases(summaryPhrases(toast))
     case 'taken':
       return TAKING.takenNow(isolate(short(toast.text)))
     case 'given-back':
@@ -84,18 +82,14 @@ export function toastText(toast: Toast): string {
       return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
     case 'in-touch-again':
       return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
-    case 'left-alone': {
-      const texts = toast.texts.map((text) => TOASTS.quoted(isolate(short(text))))
-      return TOASTS.leftAlone(toast.count, toast.count > texts.length ? `${texts.join(' ')} …` : FORMAT.list(texts, 'and'))
-    }
+    case 'left-alone':
+      return leftAloneText(toast, (why) => refusalText(why, null))
     case 'unsure':
       return TOASTS.unsure(toast.count)
     case 'full':
       return ITEM.isFull(ITEMS_MAX)
-    case 'undone':
-    case 'redone':
     case 'nothing-to-undo':
     case 'nothing-to-redo':
-      return TOASTS[toast.is]
+      return phrases([TOASTS[toast.is], toast.hadNoEffect ? TOASTS.hadNoEffect : ''])
   }
 }

@@ -6,12 +6,18 @@
   import { TEXT_MAX, tooLong } from '../messages/items.ts'
 
   let { controls, editing }: { controls: Controls; editing: Editing } = $props()
+
+  let duplicate = $derived(
+    editing.text.trim() === '' || (editing.what === 'draft' && editing.isAdded) ? null : controls.duplicates.find(editing.text),
+  )
 </script>
 
 <div role="listitem" class="draft" data-draft>
   <span class="check" aria-hidden="true"><i></i></span>
   <div class="text"><Editor {controls} {editing} label={GENERAL.addAnItemHere} /></div>
   {#if editing.text.length > TEXT_MAX}<span class="why" role="status">{tooLong(editing.text)}</span>{/if}
+  {#if duplicate !== null}<span class="why hint" role="status">{duplicate.done ? GENERAL.willBeUnticked : GENERAL.onTheListAlready}</span
+    >{/if}
 </div>
 
 <style>
@@ -54,7 +60,14 @@
     color: var(--trouble);
     font-size: var(--text-s);
   }
+  .hint {
+    color: var(--ink-3);
+  }
   @media (max-width: 40rem) {
+    .why {
+      grid-column: 2 / -1;
+      padding-inline: 0.25rem;
+    }
     .draft {
       grid-template-columns: 3.25rem minmax(0, 1fr) var(--slot);
       border-radius: 0;

@@ -2,7 +2,20 @@
  * An in-memory list that answers actions as a cluster would: an edit appears at once as pending, and is agreed a moment later. It has no
  * Raft, only enough behaviour to exercise the UI.
  */
-import type { RecoveryView, Caret, Item, ItemId, ListScreen, NewItem, ActivityEntry, Screen, View, Action } from '../../../client/view.ts'
+import type {
+  Additions,
+  RecoveryView,
+  StepSummary,
+  Caret,
+  Item,
+  ItemId,
+  ListScreen,
+  NewItem,
+  ActivityEntry,
+  Screen,
+  View,
+  Action,
+} from '../../../client/view.ts'
 import { clusterOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
@@ -41,9 +54,10 @@ export class FakeList {
           action.follows === true && this.#items.some(({ id }) => id === this.#added) ? this.#added : action.after,
           action.items,
           action.stood,
+          action,
         )
       case 'paste':
-        return this.#paste(action.id, action.items)
+        return this.#paste(action.id, action.items, action)
       case 'join':
         return this.#join(action)
       case 'edit':
@@ -149,7 +163,12 @@ export class FakeList {
     }
   }
 
-  #add(after: ItemId | null, items: readonly NewItem[], stood?: string): void {
+  #add(
+    after: ItemId | null,
+    items: readonly NewItem[],
+    stood?: string,
+    { untick = [], skipped = [], repeated = [] }: Partial<Additions> = {},
+  ): void {
     const added = items.map((item) => ({ ...item, id: `s1.${this.#next++}`, revision: 1, standing: this.#pending() }))
     this.#added = added.at(-1)?.id ?? this.#added
     this.#undoStack.push({ items: this.#items, stood })
@@ -157,14 +176,15 @@ export class FakeList {
       const at = after === null ? 0 : items.findIndex((item) => item.id === after) + 1
       return [...items.slice(0, at), ...added, ...items.slice(at)]
     }
-    this.#set({ items: change(this.#items) })
-    if (items.length > (stood === undefined ? 20 : 1)) this.#showToast({ is: 'added', count: items.length })
+    this.#set({ items: change(this.#items).map((item) => (untick.some(({ id }) => id === item.id) ? { ...item, done: false } : item)) })
+    if (items.length > (stood === undefined ? 20 : 1) || untick.length + skipped.length + repeated.length > 0)
+      this.#showToast({ is: 'added', count: items.length, untick, skipped, repeated, after: added.at(-1)?.id ?? after })
     this.#agree(added.map((item) => item.id))
   }
 
-  #paste(id: ItemId, [first, ...more]: readonly NewItem[]): void {
+  #paste(id: ItemId, [first, ...more]: readonly NewItem[], duplicates: Additions): void {
     this.#editItem(id, (item) => ({ ...item, text: first!.text, done: item.done || first!.done, revision: item.revision + 1 }))
-    this.#add(id, more)
+    this.#add(id, more, undefined, duplicates)
     // The edit and the added items form a single undo step.
     this.#undoStack.pop()
   }
@@ -241,12 +261,7 @@ export class FakeList {
     }, this.#agreeAfter)
   }
 
-  #showToast(
-    toast:
-      | { readonly is: 'deleted'; readonly text: string }
-      | { readonly is: 'added'; readonly count: number }
-      | { readonly is: 'undone' | 'nothing-to-undo' | 'nothing-to-redo' },
-  ): void {
+  #showToast(toast: StepSummary | { readonly is: 'nothing-to-undo' | 'nothing-to-redo' }): void {
     this.#view({ toasts: [{ id: ++this.#toast, ...toast }] })
   }
 

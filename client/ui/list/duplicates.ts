@@ -1,0 +1,94 @@
+/**
+ * The rule for lines that the list has already, whether they are typed, pasted, dropped or imported. An open line unticks a done item. Any
+ * other duplicate is skipped, unless the user has seen the warning and adds it anyway. A ticked line never changes an existing item.
+ */
+import { diffRows } from '../rows/diff.ts'
+import type { Additions, Item, NewItem } from '../../view.ts'
+
+export type LineOutcome = 'add' | 'untick' | 'skip'
+
+/** Finds items by their whole text. Each new version of the list costs only as much as its changed items. */
+export class Duplicates {
+  #items: readonly Item[] = []
+  readonly #byKey = new Map<string, Set<Item>>()
+
+  /** Updates the index to this version of the list. Refused texts are displayed, but are not on the list. */
+  of(items: readonly Item[]): this {
+    const { removed, added } = diffRows(this.#items, items)
+    this.#items = items
+    for (const item of removed) {
+      const key = keyOf(item)
+      this.#byKey.get(key)?.delete(item)
+      if (this.#byKey.get(key)?.size === 0) this.#byKey.delete(key)
+    }
+    for (const item of added)
+      if (item.standing.is !== 'refused') this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
+    return this
+  }
+
+  /** An item with this text, preferably an open one. */
+  find(text: string): Item | null {
+    const same = [...(this.#byKey.get(duplicateKey(text)) ?? [])]
+    return same.find(({ done }) => !done) ?? same[0] ?? null
+  }
+
+  outcomeOf(line: NewItem): LineOutcome {
+    const item = this.find(line.text)
+    return item === null ? 'add' : item.done && !line.done ? 'untick' : 'skip'
+  }
+
+  /**
+   * Applies the rule to `lines`. `isWarned`: the duplicates were pointed out before the user confirmed. New lines that repeat each other
+   * are all added, because a list may repeat a line on purpose.
+   */
+  plan(lines: readonly NewItem[], isWarned: boolean): Additions {
+    const items: NewItem[] = []
+    const skipped: NewItem[] = []
+    const untick = new Set<Item>()
+    const repeated = new Map<string, string>()
+    const open = new Set<string>()
+    for (const line of lines) {
+      const [item, outcome, key] = [this.find(line.text), this.outcomeOf(line), duplicateKey(line.text)]
+      if (item !== null && outcome === 'untick' && !untick.has(item)) untick.add(item)
+      else if (outcome === 'untick' || (outcome === 'skip' && !isWarned)) skipped.push(line)
+      else {
+        items.push(line)
+        if (line.done) continue
+        if (item !== null || open.has(key)) repeated.set(key, line.text)
+        open.add(key)
+      }
+    }
+    return {
+      items,
+      ...(untick.size > 0 && { untick: [...untick].map(({ id, text }) => ({ id, text })) }),
+      ...(skipped.length > 0 && { skipped }),
+      ...(repeated.size > 0 && { repeated: [...repeated.values()] }),
+    }
+  }
+}
+
+/**
+ * Ignores case, spacing, Unicode normalization, and the apostrophes that phones curl. Unlike search, it keeps accents: "pâté" must not
+ * untick "pâte".
+ */
+export function duplicateKey(text: string): string {
+  return (
+    text
+      .normalize('NFKD')
+      .toLowerCase()
+      .toUpperCase()
+      // The Turkish capital of "i" has a dot.
+      .replaceAll(/\p{Default_Ignorable_Code_Point}|(?<=I)\u0307/gu, '')
+      .replaceAll('’', "'")
+      .replaceAll(/\s+/g, ' ')
+      .trim()
+  )
+}
+
+const keys = new WeakMap<Item, string>()
+
+function keyOf(item: Item): string {
+  let key = keys.get(item)
+  if (key === undefined) keys.set(item, (key = duplicateKey(item.text)))
+  return key
+}
