@@ -504,7 +504,6 @@ export const en = {
     actions: (text: string) => `Actions for ${text}`,
     tick: (text: string) => `Tick: ${text}`,
     untick: (text: string) => `Untick: ${text}`,
-    openAgain: (text: string) => `“${text}” is unticked`,
     delete: (text: string) => `Delete ${text}`,
     place: (text: string, at: number, of: number) => `${text}, ${at} of ${of}.`,
     found: (items: number, all: number) => `${number(items)} of ${number(all)}`,
@@ -575,8 +574,6 @@ export const en = {
     unticked: (items: number) => `Unticked ${plural(items, 'item')}`,
     added: (items: number) => `Added ${plural(items, 'item')}`,
     renamed: (who: string, mine: string) => `${who} renamed the list. Yours was “${mine}”`,
-    leftAlone: (items: number, texts: string) =>
-      `Left ${plural(items, 'item')} alone, because somebody made changes in the meantime: ${texts}`,
     quoted: (text: string) => `“${text}”`,
     inTouchAgain: 'Reconnected.',
     areAgreed: (edits: number) => `${edits === 1 ? 'Your edit is' : `Your ${edits} edits are`} agreed`,

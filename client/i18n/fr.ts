@@ -471,7 +471,6 @@ export const fr: Texts = {
     actions: (text) => `Actions pour ${text}`,
     tick: (text) => `Cocher : ${text}`,
     untick: (text) => `Décocher : ${text}`,
-    openAgain: (text) => `« ${text} » est de nouveau à faire`,
     delete: (text) => `Supprimer ${text}`,
     place: (text, at, all) => `${text}, ${number(at)} sur ${number(all)}.`,
     found: (n, all) => `${number(n)} sur ${number(all)}`,
@@ -539,7 +538,6 @@ export const fr: Texts = {
     unticked: (n) => plural(n, { one: `${number(n)} élément décoché`, other: `${number(n)} éléments décochés` }),
     added: (n) => plural(n, { one: `${number(n)} élément ajouté`, other: `${number(n)} éléments ajoutés` }),
     renamed: (who, mine) => `${who} a renommé la liste. Votre nom pour elle était « ${mine} »`,
-    leftAlone: (n, texts) => `${items(n)} sans changement, car quelqu’un a fait des modifications entre-temps : ${texts}`,
     quoted: (text) => `« ${text} »`,
     inTouchAgain: 'Connexion rétablie.',
     areAgreed: (edits) =>
