@@ -18,7 +18,7 @@ const RULE = /^\s*([-*_])(?:\s*\1){2,}\s*$/
 /** A backslash-escaped character. */
 const ESCAPED = /\\([!-/:-@[-`{-~])/g
 /** YAML front matter, which some apps save above a note's text. */
-const FRONT_MATTER = /^\ufeff?---[ \t]*\r?\n(?!- )(?:[^\n]*\n)*?---[ \t]*(?:\r?\n|$)/
+const FRONT_MATTER = /^\ufeff?---[ \t]*(?:\r\n|\r(?!\n)|\n)(?!- )[^]*?(?<=[\r\n])---[ \t]*(?:\r\n?|\n|$)/
 /** A YAML field. Its value may continue on indented lines. */
 const YAML_FIELD = /^([^\s:#][^:\n]*):(.*(?:\n[ \t].*)*)/gm
 /** Logseq writes a task's state before its text, and its properties below. */
@@ -86,7 +86,7 @@ export function taskInNote(text: string, untitled: string): readonly ImportedLin
 
 /** The top-level fields of the front matter that have a scalar value. */
 function frontMatterOf(text: string): Fields {
-  const fields = (FRONT_MATTER.exec(text)?.[0] ?? '').replaceAll('\r', '').matchAll(YAML_FIELD)
+  const fields = (FRONT_MATTER.exec(text)?.[0] ?? '').replaceAll(/\r\n?/g, '\n').matchAll(YAML_FIELD)
   return new Map(Array.from(fields, ([, name = '', value = '']) => [keyOf(name), scalarOf(value)]))
 }
 

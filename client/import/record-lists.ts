@@ -10,7 +10,7 @@ export interface NestedList extends ImportedList {
 }
 
 /** A list that tasks refer to by its id. */
-export interface ListRecord {
+export interface ExportedList {
   readonly id: string
   readonly name: string
   readonly folder: string
@@ -27,7 +27,7 @@ export const nameOf = (fields: Fields): string => cleanLine(textField(fields, ['
 
 /** Groups tasks by their optional fields for the names of their list and folder. */
 export function byListName(records: readonly Fields[]): readonly NestedList[] {
-  const listOf = (fields: Fields): ListRecord => {
+  const listOf = (fields: Fields): ExportedList => {
     const name = cleanLine(idField(fields, ['listname', 'list'])) || nameOf(fieldsOf(fields.get('list')))
     const folder = cleanLine(idField(fields, ['foldername', 'folder', 'boardname', 'board']))
     return { id: name === '' ? '' : JSON.stringify([folder, name]), name, folder, isDeleted: false }
@@ -39,7 +39,7 @@ export function byListName(records: readonly Fields[]): readonly NestedList[] {
 
 /** Joins tasks to lists by id. Tasks without a known list form a last list that has no name. */
 export function byList(
-  lists: readonly ListRecord[],
+  lists: readonly ExportedList[],
   records: readonly Fields[],
   listIdOf: (task: Fields) => string,
 ): readonly NestedList[] {

@@ -4,7 +4,7 @@
  */
 import { itemsOf } from '../text/pasted.ts'
 import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
-import { byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ListRecord, type NestedList } from './record-lists.ts'
+import { byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ExportedList, type NestedList } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
 import { asLines, type ImportedList } from './types.ts'
 
@@ -224,7 +224,7 @@ function joinToLists(tasks: readonly Fields[], siblings: readonly Collection[]):
         ...siblings.filter(({ key }) => /^(?:folders|boards)$/.test(key)).flatMap((one) => one.records),
         ...records,
       ])
-      const listOf = (list: Fields): ListRecord => ({
+      const listOf = (list: Fields): ExportedList => ({
         id: idOf(list),
         name: nameOf(list),
         folder: folderOf(list),

@@ -23,6 +23,7 @@ test('notes with a done state in their front matter become one list, with their 
   ]
   const wanted = ['List: Collect the coat | ✓Post the parcel | Pack | ✓Tent']
   expect(imported(...files)).toEqual(wanted)
+  expect(imported(...files.map((one) => ({ ...one, text: one.text.replaceAll('\n', '\r') })))).toEqual(wanted)
   expect(imported(...files.map((one) => ({ ...one, text: `\ufeff${one.text.replaceAll('\n', '\r\n')}` })))).toEqual(wanted)
 })
 
