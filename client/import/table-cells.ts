@@ -1,5 +1,5 @@
 /** Tells what kind of value a table cell holds. */
-import { DONE_VALUE, OPEN_VALUE, isDoneHeader, isPlaceholderDate } from '../text/done-words.ts'
+import { DONE_VALUE, OPEN_VALUE, isDoneHeader } from '../text/done-words.ts'
 
 export type Rows = readonly (readonly string[])[]
 
@@ -33,8 +33,7 @@ export const isBox = (cell: string): boolean => DONE_VALUE.test(cell) || OPEN_VA
 export const isText = (cell: string): boolean => cell !== '' && !isNumber(cell) && !isBox(cell) && !isBlank(cell)
 
 /** Whether the cell only stands in for a missing value. */
-export const isBlank = (cell: string): boolean =>
-  /^[-–—?]*$/.test(cell) || FORMULA_ERROR.test(cell) || (isPlaceholderDate(cell) && /^(?:\D*|.*\d[./:-]\d.*)$/.test(cell))
+export const isBlank = (cell: string): boolean => /^(?:[-–—]*|n\/a)$/i.test(cell) || FORMULA_ERROR.test(cell)
 
 /** Whether a column of this name holds the done state or the day of completion. */
 export const isDoneName = (name: string): boolean => isDoneHeader(name) || COMPLETION_DATE.test(name)

@@ -80,11 +80,14 @@ export function findHeader(rows: Rows): number {
 
 /** Index of the first row with the most known column names, or -1 if no row has two. */
 export function findNamedHeader(rows: Rows): number {
-  const scores = rows.slice(0, HEADER_SEARCH_ROWS).map((row) => {
+  const scores = rows.slice(0, HEADER_SEARCH_ROWS).map((row, line) => {
     // "Name: Kim, Date: Friday" is a form above the table.
     if (filled(row).some((cell, at, cells) => isLabel(cell) && at + 1 < cells.length && !isLabel(cells[at + 1]))) return 0
     const known = row.filter((cell, column) => roleOf(cell) !== 'unknown' && !isState(rows, cell, column))
-    return known.length < 2 ? 0 : known.length + (known.some(isLabel) ? 0 : 1)
+    // Words such as "Books" and "Shop" are also ordinary values, so they name columns only at the top.
+    const isAtTop = line === 0 || (line === 1 && filled(rows[0]).length === 1)
+    const isConvincing = known.length > 1 && (isAtTop || known.some((cell) => !['kind', 'detail'].includes(roleOf(cell))))
+    return !isConvincing ? 0 : known.length + (known.some(isLabel) ? 0 : 1)
   })
   const best = Math.max(0, ...scores)
   return best === 0 ? -1 : scores.indexOf(best)

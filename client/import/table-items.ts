@@ -16,7 +16,7 @@ const ITEM_ROLES: readonly ColumnRole[] = ['item', 'name', 'kind', 'description'
  * table's number of columns, including its done column.
  */
 export function guessItems(columns: readonly TableColumn[], body: Rows, width: number): ItemGuess | null {
-  const texts = columns.filter((column) => valuesOf(column).filter(isText).length * 2 >= Math.max(valuesOf(column).length, 1))
+  const texts = columns.filter(holdsText)
   const named = withRoles(columns, ITEM_ROLES)
   const unnamed = withRoles(texts, ['unknown'])
   // Only a name such as "Item" outweighs a much fuller column of unknown meaning.
@@ -48,6 +48,11 @@ const withRoles = (columns: readonly TableColumn[], roles: readonly ColumnRole[]
   roles.flatMap((role) => columns.filter((column) => hasRole(column, role)))
 
 const valuesOf = ({ cells }: TableColumn): readonly string[] => cells.filter((cell) => !isBlank(cell) && !isTotalLabel(cell))
+
+function holdsText(column: TableColumn): boolean {
+  const values = valuesOf(column)
+  return values.length > 0 && values.filter(isText).length * 2 >= values.length
+}
 
 /** Whether a column of text could hold the items as well as the chosen one. */
 function isRival(other: TableColumn, chosen: TableColumn): boolean {

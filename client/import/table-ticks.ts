@@ -1,5 +1,5 @@
 /** Guesses which column of a table says that an item is done. */
-import { OPEN_VALUE, donePatternFor, isDate, isStatusHeader } from '../text/done-words.ts'
+import { OPEN_VALUE, donePatternFor, isDate, isPlaceholderDate, isStatusHeader } from '../text/done-words.ts'
 import { isBlank, isBox, isNumber, type TableColumn } from './table-cells.ts'
 import { bareName, roleOf } from './table-header.ts'
 
@@ -31,12 +31,13 @@ export function guessTicks(columns: readonly TableColumn[], body: readonly (read
     }
     // An empty "Done" column contradicts the dates beside it.
     if (column.cells.length === 0) return explicit.length === 0 && likely !== null
-    const hasUnknownState = column.cells.some((cell) => !isBlank(cell) && !OPEN_VALUE.test(cell))
+    const hasUnknownState = column.cells.some((cell) => !isMissing(cell) && !OPEN_VALUE.test(cell))
     return hasUnknownState && !explicit.some(hasTicks) && (candidate === undefined || !hasTicks(candidate))
   }
   return { candidates, likely, uncertain: isDisputed || columns.some(mayBeMissed) }
 }
 
+const isMissing = (cell: string): boolean => isBlank(cell) || isPlaceholderDate(cell)
 const isStatus = ({ name }: TableColumn): boolean => isStatusHeader(bareName(name))
 
 function asDoneColumn(column: TableColumn): DoneColumn {
@@ -55,7 +56,7 @@ function holdsDates({ name, cells }: TableColumn): boolean {
 /** Whether a column could hold the done state. A status column may also contain other states. */
 function canBeDoneColumn({ name, cells }: TableColumn): boolean {
   if (roleOf(name) !== 'done') return cells.length > 0 && cells.every((cell) => isBox(cell) && !/\d./.test(cell))
-  const isAmount = (cell: string): boolean => isNumber(cell) && !isBox(cell) && !isBlank(cell)
+  const isAmount = (cell: string): boolean => isNumber(cell) && !isBox(cell) && !isMissing(cell)
   // Tolerate one other number in the last row: it may be a total without a label.
   return cells.some(isBox) && !cells.some((cell, at) => isAmount(cell) && (at < cells.length - 1 || isNumber(cells[0] ?? '')))
 }

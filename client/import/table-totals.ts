@@ -40,14 +40,17 @@ export function isTotalLabel(cell: string): boolean {
   return SUBTOTAL_WORD.test(words) || (TOTAL_WORD.test(words) && QUALIFIERS.test(subjectOf(words)))
 }
 
+/** Whether a row that is taken as an item may be a total too, because its small count happens to be the sum of those above. */
+export const hasDoubtfulTotal = (body: Rows, column: number): boolean => totalsIn(body, column, 0).size > totalsIn(body, column).size
+
 /** Indexes of the rows that are totals, if the items are in `column`. */
-export function totalsIn(body: Rows, column: number): ReadonlySet<number> {
+export function totalsIn(body: Rows, column: number, chanceSumMax = CHANCE_SUM_MAX): ReadonlySet<number> {
   const totals = new Set<number>()
   const all = new RunningSums()
   let group = new RunningSums()
   for (const [at, row] of body.entries()) {
     const label = row[column] ?? ''
-    if (isTotalRow(row) || isTotalLabel(label) || group.isSummedBy(row, label) || all.isSummedBy(row, label)) {
+    if (isTotalRow(row) || isTotalLabel(label) || [group, all].some((sums) => sums.isSummedBy(row, label, chanceSumMax))) {
       totals.add(at)
       group = new RunningSums()
     } else for (const sums of [group, all]) sums.add(row)
@@ -70,7 +73,7 @@ class RunningSums {
     }
   }
 
-  isSummedBy(row: readonly string[], label: string): boolean {
+  isSummedBy(row: readonly string[], label: string, chanceSumMax: number): boolean {
     const words = wordsOf(label)
     if (!TOTAL_WORD.test(words)) return false
     if (/[:：]$/.test(label) || row.some((cell) => /^=\p{L}+\(\$?[A-Z]+\$?\d+:/u.test(cell))) return true
@@ -78,7 +81,7 @@ class RunningSums {
     if (row.some((cell) => cell !== label && isText(cell) && cell.toLowerCase() !== subject)) return false
     const amounts = row.flatMap((cell, column) => (isNumber(cell) ? [{ amount: amountOf(cell), sum: this.#sums[column] ?? 0 }] : []))
     const sums = amounts.filter(({ amount, sum }) => sum > 0 && Math.abs(amount - sum) < 0.005)
-    return sums.some(({ sum }) => this.#texts.has(subject) || sum > CHANCE_SUM_MAX || !Number.isInteger(sum))
+    return sums.some(({ sum }) => this.#texts.has(subject) || sum > chanceSumMax || !Number.isInteger(sum))
   }
 }
 

@@ -7,7 +7,7 @@ import { isBlank, type Rows, type TableColumn } from './table-cells.ts'
 import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findHeader, findNamedHeader, roleOf } from './table-header.ts'
 import { guessItems } from './table-items.ts'
 import { guessTicks } from './table-ticks.ts'
-import { isTotalRow, totalsIn } from './table-totals.ts'
+import { hasDoubtfulTotal, isTotalRow, totalsIn } from './table-totals.ts'
 import type { ImportedLine } from './types.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
@@ -36,6 +36,8 @@ const SEPARATORS = ['\t', ';', '|', ',']
 const ROWS_TRIED = 50
 /** Ends like a sentence of several words, or like a label, or is longer than items usually are. */
 const PROSE = /^(?:\S+\s+){3}.*[.!?؟]$|[。:：]$|^.{100}/su
+/** Starts the notes below a table. */
+const NOTES_LABEL = /^(?:notes?|notiz(?:en)?|hinweise?|anmerkung(?:en)?|notas?|remarques?|備考|メモ|注|ملاحظ(?:ة|ات)) ?[:：]/iu
 /** A bullet or number that precedes a list item. */
 const MARK = /^(?:[^\p{L}\p{Nd}\s]{1,3}|[o§·]|\p{Nd}+[.)])$/u
 /** A bulleted or checkbox line, which is never a header. */
@@ -125,26 +127,25 @@ export function tableOf(rows: Rows): Table | null {
   const hasItemHeader = ['item', 'kind'].includes(roleOf(items.likely.name))
   const isProse = items.likely.cells.filter((cell) => PROSE.test(cell)).length * 2 >= items.likely.cells.length
   const title = rows.slice(0, Math.max(headerAt, 0))
-  // Many full rows above the header may be another table.
-  const hasRowsAbove = title.filter((row) => row.filter((cell) => cell !== '').length >= header.length).length > 2
+  const hasDoubtfulRows = hasDoubtfulTop(rows, headerAt) || hasDoubtfulTotal(below, items.likely.index)
   return {
     columns: shown.map(label),
     likely: shown.indexOf(items.likely),
     boxes: ticks.candidates.map(label),
     likelyBoxes,
-    uncertain: items.uncertain || ticks.uncertain || hasRowsAbove || (isProse && !hasItemHeader && ticks.likely === null),
+    uncertain: items.uncertain || ticks.uncertain || hasDoubtfulRows || (isProse && !hasItemHeader && ticks.likely === null),
     hasItemHeader,
     isProse,
     linesOf: (at, from = likelyBoxes) => {
       const column = shown[at]!.index
       const done = from === null ? undefined : ticks.candidates[from]
       const totals = totalsIn(below, column)
-      const lastTotal = [...totals].reduce((last, total) => Math.max(last, total), -1)
+      const notes = footnotesIn(below, totals)
       const headings = [...title.map(titleOf), header[column] ?? ''].map((text) => ({ text, done: false, heading: true }))
       const lines = below.map((row, line): ImportedLine => {
         const text = isBlank(row[column] ?? '') ? '' : row[column]!
         if (totals.has(line)) return { text, done: false, heading: true, kind: 'total' }
-        if (lastTotal >= 0 && line > lastTotal && isFootnote(row)) return { text, done: false, heading: true, kind: 'note' }
+        if (notes.has(line)) return { text, done: false, heading: true, kind: 'note' }
         const heading = isHeaderAgain(row)
         return { text, done: !heading && done?.isTicked(row) === true, heading }
       })
@@ -165,7 +166,24 @@ function columnsOf(header: readonly string[], body: Rows): readonly TableColumn[
 /** A title is in the row's first cell, which may not be in the chosen column. */
 const titleOf = (row: readonly string[]): string => (row.find((cell) => cell !== '') ?? '').replace(/^#+ /, '')
 
-function isFootnote(row: readonly string[]): boolean {
-  const [text = '', ...others] = row.filter((cell) => cell !== '')
-  return others.length === 0 && (PROSE.test(text) || text.startsWith('*'))
+const filledCount = (row: readonly string[]): number => row.filter((cell) => cell !== '').length
+
+/** Whether the rows above the header may be items, or the first row of a table without a header may be its title. */
+function hasDoubtfulTop(rows: Rows, headerAt: number): boolean {
+  const [first = [], ...others] = rows
+  if (headerAt < 0) return filledCount(first) === 1 && others.filter((row) => filledCount(row) > 1).length * 2 > others.length
+  const fullRows = rows.slice(0, headerAt).filter((row) => filledCount(row) >= filledCount(rows[headerAt] ?? []))
+  return fullRows.length > 2 || headerAt * 2 > rows.length
+}
+
+/** Indexes of the notes among the last rows of one cell each: those from a label such as "Notes:" on, and sentences after a total. */
+function footnotesIn(body: Rows, totals: ReadonlySet<number>): ReadonlySet<number> {
+  const notes = new Set<number>()
+  const start = body.findLastIndex((row, at) => filledCount(row) > 1 || totals.has(at)) + 1
+  let isLabelled = false
+  for (const [at, text] of body.slice(start).map(titleOf).entries()) {
+    isLabelled ||= start > 0 && NOTES_LABEL.test(text)
+    if (isLabelled || (totals.has(start - 1) && (PROSE.test(text) || text.startsWith('*')))) notes.add(start + at)
+  }
+  return notes
 }

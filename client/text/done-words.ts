@@ -9,7 +9,7 @@ const FINISHED = [
 ].join('|')
 const UNFINISHED = [
   'to[ _-]?do|not[ _-]?(?:started|done|completed?)|in[ _-]?(?:progress|process)|needs[ _-]?action|un(?:checked|done|finished)|incomplete|waiting|doing',
-  'open|offen|pending|nicht begonnen|in arbeit|abierto|pendiente|en curso',
+  'needed|to (?:buy|pack)|blocked|on hold|open|offen|pending|nicht begonnen|in arbeit|abierto|pendiente|en curso',
   'à faire|en cours|da fare|не выполнен[оа]?|未完了|未完成|غير مكتملة?',
 ].join('|')
 const STATUS = 'status|state|progress|statut|état|estado|stato|stan|stav|статус|состояние|状态|狀態|状態|進捗状況|ステータス|상태|الحالة'

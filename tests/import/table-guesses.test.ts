@@ -14,6 +14,7 @@ describe('the done column', () => {
     ['a French purchase date', 'Item,Acheté le\nMilk,\nBread,02/03/2026\n', 'Milk | ✓Bread'],
     ['a Japanese completion date', 'Item,完了日\nMilk,\nBread,2026/03/02\n', 'Milk | ✓Bread'],
     ['placeholder dates', 'Item,Done at\nMilk,0001-01-01\nEggs,0000-00-00\nBread,2026-03-02\n', 'Milk | Eggs | ✓Bread'],
+    ['only "Needed" beside dates', 'Item,Done,Status\nMilk,2026-03-02,Needed\n', 'Milk'],
     ['a due date', 'Item,Due\nMilk,2026-03-02\nBread,\n', 'Milk | Bread'],
     ['a date under "Status"', 'Item,Status\nMilk,2026-03-02\nBread,done\n', 'Milk | ✓Bread'],
   ])('a table with %s gets the right ticks', (_, text, wanted) => expect(preview(text)).toBe(`(Item) | ${wanted}`))
@@ -30,6 +31,9 @@ describe('the item column', () => {
     ['a rare Description after an unknown name', 'Wish,Description,Done\nKite,red,x\nOar,,\nSail,,\n', '(Wish) | ✓Kite | Oar | Sail'],
     ['names with colons and units', 'Shop:,Item:,Price (€):\nMarket,Milk,1\nFarm,Eggs,2\n', '(Item:) | Milk | Eggs'],
     ['unused rows of a template', 'Item,Qty,Done\nMilk,1,TRUE\n,0,FALSE\n,0,FALSE\n#N/A,0,FALSE\n', '(Item) | ✓Milk'],
+    ['values that are also column names', 'Rye,Farm\nOats,Farm\nGear,Shop\nMilk,Farm\n', 'Rye | Oats | Gear | Milk'],
+    ['an item that begins like a placeholder date', 'Item,Qty\nApollo 1969 kit 1:144,1\nGlue,1\n', '(Item) | Apollo 1969 kit 1:144 | Glue'],
+    ['labelled notes below it', 'Item,Done\nMilk,x\nRye,\nNotes:,\nBring bags,\n', '(Item) | ✓Milk | Rye | (Notes:) | (Bring bags)'],
     ['only part numbers', 'Item,Done\n4711,x\n4712,\n', '(Item) | ✓4711 | 4712'],
   ])('a table with %s gets the right items', (_, text, wanted) => expect(preview(text)).toBe(wanted))
 
@@ -99,6 +103,8 @@ describe('uncertain guesses', () => {
   test.each([
     ['two text columns and no header', 'Milk,Dairy\nEggs,Market\n'],
     ['names beside gifts', 'Name,Gift\nKim,Kite\nRobin,Rope\n'],
+    ['a possible title and no header', 'Shopping,\nMilk,2\nEggs,6\n'],
+    ['a possible total', 'Item,Qty\nMilk,1\nRye,2\nTotal groceries,3\n'],
     ['two item columns', 'Item,Qty,Item,Qty\nMilk,1,Rope,2\n'],
     ['an empty item column beside names', 'Task,Name\n,Kim\n,Robin\n'],
     ['done columns that disagree', 'Item,Bought,Packed\nTent,yes,no\nRope,yes,yes\n'],
