@@ -16,7 +16,7 @@ import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
 import { bytesOf } from './encode-command.ts'
-import { Faults } from './practice-faults.ts'
+import type { Faults } from './practice-faults.ts'
 import { KeeperControl, rememberedStop } from './keeper-request.ts'
 import { openInTab } from './open-in-tab.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
@@ -52,6 +52,8 @@ export interface OpenList {
 /** `changed` is called often, so the caller should render at most once a frame. */
 export async function openList(browser: Browser, secret: string, changed: () => void, events: ListClientEvents): Promise<OpenList> {
   let opened: ListClient | null = null
+  // Loaded on demand, because few lists are practice lists.
+  const practice = isPractice(secret) ? await import('./practice-faults.ts') : null
   let faults: Faults | null = null
   let hasMetOlder = false
   const admits = (hello: Uint8Array): boolean => {
@@ -61,7 +63,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   }
   const watch: ListClientEvents = { ...events, transition: (transition) => emitTransition(transition, browser, events) }
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
-    faults = isPractice(secret) ? new Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed) : null
+    faults = practice && new practice.Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed)
     const { clock, transport } = faults ?? options
     return ListClient.open({ ...options, clock, transport }, changed, watch)
   }

@@ -11,7 +11,7 @@
   import { SvelteMap } from 'svelte/reactivity'
   import { flagOf } from '../flags.ts'
   import { displayName } from '../i18n/default-names.ts'
-  import { saveAsFile } from '../ui/browser/clipboard-and-files.ts'
+  import { saveAsFile } from '../ui/browser/download.ts'
   import type { TabBadge, Person, Tab } from '../view.ts'
   import { numbered } from '../ui/messages/cluster.ts'
   import { isolate } from '../ui/messages/user-text.ts'

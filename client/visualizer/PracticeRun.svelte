@@ -5,7 +5,7 @@
   import { writeRecording } from './playback/recording-file.ts'
   import { isSettledCluster } from './playback/queries.ts'
   import type { Scenario } from './practice/scenario-steps.ts'
-  import { saveAsFile } from '../ui/browser/clipboard-and-files.ts'
+  import { saveAsFile } from '../ui/browser/download.ts'
   import { getFlagsContext, setAppearanceContext, getHuesContext } from './flags.ts'
   import Guide from './Guide.svelte'
   import { Run } from './practice/run.svelte.ts'

@@ -1,5 +1,4 @@
-/** Browser features that components use directly: clipboard, file downloads and media queries. */
-import { fileNameOf, type FileEnding } from '../../text/saved-copy.ts'
+/** Browser features that components use directly: clipboard and media queries. */
 
 export async function copyText(text: string): Promise<boolean> {
   try {
@@ -23,14 +22,6 @@ function copyWithExecCommand(text: string): boolean {
   field.remove()
   if (focused instanceof HTMLElement) focused.focus({ preventScroll: true })
   return copied
-}
-
-export function saveAsFile(name: string, text: string, ending: FileEnding = '.txt'): void {
-  const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([text], { type: 'text/plain;charset=utf-8' }))
-  link.download = fileNameOf(name, ending)
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
 }
 
 export const isMac = /Mac|iPhone|iPad/.test(navigator.platform)

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { linksAtOtherOrigins } from '../list/phone-links.ts'
-  import KeeperOffer from '../list/KeeperOffer.svelte'
+  import Lazy from '../components/Lazy.svelte'
   import type { WaitReason, View, Action } from '../../view.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
@@ -26,6 +26,8 @@
 
   /** Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout shift. */
   const elsewhere = linksAtOtherOrigins(location.href)
+
+  const keeperOffer = async () => (await import('../list/KeeperOffer.svelte')).default
 
   const QUIET_MS = 400
   let long = $state(false)
@@ -58,7 +60,7 @@
       <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>
     {#if why === 'nobody' && onServer !== null}<div class="server">
-        <KeeperOffer copy={onServer} isWaiting onkeep={(on) => onaction({ do: 'keep-on-server', on })} />
+        <Lazy load={keeperOffer} props={{ copy: onServer, isWaiting: true, onkeep: (on) => onaction({ do: 'keep-on-server', on }) }} />
       </div>{/if}
   {/if}
 </div>

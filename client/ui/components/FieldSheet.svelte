@@ -4,7 +4,7 @@
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
 
-  interface Props {
+  interface Props extends Record<string, unknown> {
     title: string
     label: string
     value?: string

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The front page: the lists stored in this browser, and a field for creating one. */
   import DropZone from '../list/DropZone.svelte'
-  import FieldSheet from '../components/FieldSheet.svelte'
   import FrontEntry from './FrontEntry.svelte'
   import Icon from '../components/Icon.svelte'
   import Lazy from '../components/Lazy.svelte'
@@ -26,6 +25,7 @@
   let { screen, parts, onaction }: { screen: FrontScreen; parts: LazyParts; onaction: (action: Action) => void } = $props()
 
   const SERVER = textsOf('server')
+  const fieldSheet = async () => (await import('../components/FieldSheet.svelte')).default
   const NAME_MAX = 200
   let name = $state('')
   let field = $state<HTMLInputElement | null>(null)
@@ -180,13 +180,16 @@
     }}
   />
 {:else if sheet?.is === 'link'}
-  <FieldSheet
-    title={GENERAL.pasteTheLink}
-    label={GENERAL.pasteTheLink}
-    act={GENERAL.open}
-    problem={screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? problemText(screen.problem) : null}
-    onkeep={(link) => onaction({ do: 'open', link })}
-    {onclose}
+  <Lazy
+    load={fieldSheet}
+    props={{
+      title: GENERAL.pasteTheLink,
+      label: GENERAL.pasteTheLink,
+      act: GENERAL.open,
+      problem: screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? problemText(screen.problem) : null,
+      onkeep: (link) => onaction({ do: 'open', link }),
+      onclose,
+    }}
   />
 {:else if sheet?.is === 'save-all'}
   <Lazy load={parts.saveAll} props={{ lists: screen.lists ?? [], copyOf: screen.copyOf, onclose }} />
@@ -205,17 +208,20 @@
 {:else if sheet?.is === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
 {:else if sheet?.is === 'name'}
-  <FieldSheet
-    title={GENERAL.ourNameForYou}
-    label={GENERAL.yourName}
-    value={screen.me.name}
-    act={GENERAL.callMe}
-    max={40}
-    onkeep={(entered) => {
-      onclose()
-      onaction({ do: 'call-me', name: customName(entered, screen.me.flag) })
+  <Lazy
+    load={fieldSheet}
+    props={{
+      title: GENERAL.ourNameForYou,
+      label: GENERAL.yourName,
+      value: screen.me.name,
+      act: GENERAL.callMe,
+      max: 40,
+      onkeep: (entered) => {
+        onclose()
+        onaction({ do: 'call-me', name: customName(entered, screen.me.flag) })
+      },
+      onclose,
     }}
-    {onclose}
   />
 {/if}
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A dialog that exports all of this browser's lists to one text file. */
   import { onDestroy } from 'svelte'
-  import { saveAsFile } from '../browser/clipboard-and-files.ts'
+  import { saveAsFile } from '../browser/download.ts'
   import type { SaveAllProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'

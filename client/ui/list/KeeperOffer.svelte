@@ -4,7 +4,7 @@
   import type { ServerCopy } from '../../view.ts'
   import { textsOf } from '../../i18n/language.svelte.ts'
 
-  interface Props {
+  interface Props extends Record<string, unknown> {
     copy: ServerCopy
     /** No peer that has the list is connected yet. */
     isWaiting?: boolean

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A dialog that exports the list as text, Markdown or JSON. */
   import { onDestroy } from 'svelte'
-  import { saveAsFile } from '../browser/clipboard-and-files.ts'
+  import { saveAsFile } from '../browser/download.ts'
   import Sheet from '../components/Sheet.svelte'
   import { asJson, asMarkdown } from '../../text/export-formats.ts'
   import { asText } from '../../text/saved-copy.ts'
