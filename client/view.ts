@@ -340,6 +340,8 @@ export interface ClusterView {
   readonly boatOf?: (node: string, person: Person) => TabBadge
   /** How many of `tabs` are connected, including this one. */
   readonly inTouch: number
+  /** True while some of `tabs` are unknown and connecting to them is not overdue. */
+  readonly isConnecting?: boolean
   readonly leader: TabId | null
   /** Why some tabs are connected only by relay or not at all, if known. */
   readonly iceProblem?: IceProblem | null
@@ -520,7 +522,8 @@ export interface Tab {
   readonly role: 'follower' | 'candidate' | 'leader'
   /** False for a learner, which stores the list but has no vote. */
   readonly voter: boolean
-  readonly reach: 'up' | 'lost'
+  /** `unknown`: a member that this page has not met, while the room has tabs that are not connected yet. It may be one of them. */
+  readonly reach: 'up' | 'unknown' | 'lost'
   /** The path to the tab: direct, relayed by the signaling server, or relayed by another tab. */
   readonly way: 'straight' | 'server' | { readonly over: TabId }
   /** The tab's Raft term. Null if unknown here. */

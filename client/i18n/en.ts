@@ -232,7 +232,8 @@ export const en = {
   },
 
   cluster: {
-    tab: 'Tab',
+    id: 'ID',
+    aboutId: 'ID: the start of the tab’s Raft node ID. It tells apart tabs with the same name.',
     name: 'Name',
     role: 'Role',
     term: 'Term',
@@ -244,6 +245,7 @@ export const en = {
     sending: (edits: number) => `Sending ${plural(edits, 'edit')}`,
     oneTab: pair('1 tab', ', only you so far'),
     allInTouch: (tabs: number) => pair(plural(tabs, 'tab'), ', all connected'),
+    connecting: (tabs: number) => pair(plural(tabs, 'tab'), ', connecting…'),
     allWithServer: (tabs: number) => pair(`${plural(tabs, 'tab')} and the server`, ', all connected'),
     inTouch: (there: number, tabs: number) => pair(`${there} of ${plural(tabs, 'tab')}`, ' connected'),
     /** Replaces `untilConnected` when the cluster also has non-voting tabs. */
@@ -260,17 +262,17 @@ export const en = {
     /** Shown when this tab is a stale leader and another tab already leads. */
     termIsOver: 'It does not know yet that this term is over.',
     noLeader: 'No leader is known.',
-    yoursLeads: 'Another tab of yours leads.',
     leads: (name: string) => `${name} leads.`,
     roles: { leader: 'Leader', candidate: 'Candidate', follower: 'Follower', learner: 'Learner', stranded: 'Leader, without a majority' },
     outOfTouch: 'Disconnected',
     lastHere: (when: string) => `Last seen ${when}`,
     overServer: (role: string) => `${role}, via the server, slower`,
     overTab: (role: string) => `${role}, via another tab`,
-    overYours: (role: string) => `${role}, via another tab of yours`,
     over: (role: string, name: string) => `${role}, via ${name}`,
-    youHere: 'You, this tab',
-    youElsewhere: 'You, another tab',
+    notYetConnected: 'Not connected yet',
+    unknownTab: 'Unknown tab',
+    thisTabNamed: (name: string) => `${name}, this tab`,
+    devices: { phone: 'Phone', tablet: 'Tablet', computer: 'Computer' },
     /** Screen reader announcement. A null `name` means this tab; a null `term` is unknown. */
     newLeader: (name: string | null, term: number | null) => `${name ?? 'This tab'} leads, term ${term ?? '?'}.`,
     cutOff: (inTouch: string) => `${inTouch}. Your edits are not yet agreed.`,

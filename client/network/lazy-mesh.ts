@@ -71,6 +71,9 @@ export class LazyMesh implements Transport {
   pathTo(tab: TabId): PeerPath {
     return this.#mesh?.pathTo(tab) ?? 'straight'
   }
+  get awaitsTabs(): boolean {
+    return this.#mesh?.awaitsTabs ?? false
+  }
   get reach(): Reach {
     return this.#mesh?.reach ?? 'linked'
   }

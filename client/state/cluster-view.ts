@@ -1,5 +1,5 @@
 /** The state of the cluster as the page shows it. */
-import { connectedTabsOf, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, hasMet, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
@@ -10,7 +10,7 @@ import type { Missing } from './legacy-preview.ts'
 
 const CODE_LENGTH = 4
 
-type Open = Pick<OpenList, 'client' | 'pathTo' | 'iceProblem' | 'faults'>
+type Open = Pick<OpenList, 'client' | 'mesh' | 'pathTo' | 'iceProblem' | 'faults'>
 
 /**
  * The client's status with injected faults applied: on a practice list, a tab that is cut off counts as disconnected although its peer link
@@ -29,11 +29,10 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
   const connected = connectedTabsOf(open.client)
   const { boats } = people
   const inCluster = connected.tabs.filter(({ isInCluster, nodes }) => isInCluster && nodes.length > 0)
-  const linked = [...hosted, ...connected.tabs.flatMap(({ nodes }) => nodes)]
-  const away = voters.filter((node) => !linked.includes(node))
+  const absent = absentMembers(open, status, [...hosted, ...connected.tabs.flatMap(({ nodes }) => nodes)])
   boats.follow((mark) => membershipsAfter(open.client, mark))
   for (const { id, nodes, person } of inCluster) boats.note(nodes[0] ?? id, person.id)
-  for (const node of away) boats.note(node, people.ofNode(node).id)
+  for (const { node } of absent) boats.note(node, people.ofNode(node).id)
   const isVoter = (nodes: readonly string[]): boolean => nodes.some((node) => voters.includes(node))
   const own: Tab = {
     id: tab,
@@ -70,11 +69,13 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
       log: report === undefined ? null : { lastIndex: report.logLength, commitIndex: report.commitIndex },
     }
   })
-  const tabs = [own, ...peers.toSorted((a, b) => (a.id < b.id ? -1 : 1)), ...lostTabs(away, people, me)]
+  const away = absent.map(({ node, reach }) => ({ ...lostTab(node, people, me), reach, voter: isVoter([node]) }))
+  const tabs = [own, ...peers.toSorted((a, b) => (a.id < b.id ? -1 : 1)), ...away]
   return {
     tabs,
     boatOf: (node, person) => boats.of(node, person),
     inTouch: tabs.filter(({ reach }) => reach === 'up').length,
+    isConnecting: absent.some(({ reach }) => reach === 'unknown') && open.mesh.reach !== 'apart',
     // Without a majority, an old leader may still believe that it leads. The page then shows no leader.
     leader: (status.majority ? tabs.find(({ role }) => role === 'leader')?.id : null) ?? null,
     iceProblem: open.iceProblem(),
@@ -82,6 +83,20 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
     rests: isResting(open.client),
     mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
   }
+}
+
+interface AbsentMember {
+  readonly node: string
+  readonly reach: 'unknown' | 'lost'
+}
+
+/** The members that no connected tab hosts. Nothing waits for a lost learner, so those are omitted. */
+function absentMembers({ client, mesh }: Open, { voters, learners }: Status, linked: readonly string[]): readonly AbsentMember[] {
+  const { awaitsTabs } = mesh
+  return [...voters, ...learners]
+    .filter((node) => !linked.includes(node))
+    .map((node): AbsentMember => ({ node, reach: awaitsTabs && !hasMet(client, node) ? 'unknown' : 'lost' }))
+    .filter(({ node, reach }) => reach === 'unknown' || voters.includes(node))
 }
 
 function codeOf(id: string): string {
@@ -105,30 +120,29 @@ function roleOf(report: NodeReport | undefined): Tab['role'] {
  */
 export function missingTabs(nodes: Missing['nodes'], people: People, me: Known): readonly Tab[] {
   return nodes.flatMap(({ node, person }) => {
-    const [tab] = person === null && people.memberOf(node) === null ? [] : lostTabs([node], people, me)
-    return tab === undefined ? [] : { ...tab, person: person === null ? tab.person : people.person(person) }
+    if (person === null && people.memberOf(node) === null) return []
+    const tab = lostTab(node, people, me)
+    return { ...tab, person: person === null ? tab.person : people.person(person) }
   })
 }
 
-/** One entry for each missing voter, even if one tab hosted several of them: they may come back in different tabs. */
-function lostTabs(nodes: readonly string[], people: People, me: Known): readonly Tab[] {
-  return nodes.map((node) => {
-    const known = people.memberOf(node)
-    return {
-      id: node,
-      code: codeOf(node),
-      person: people.ofNode(node),
-      boat: people.boats.of(node, people.ofNode(node)),
-      device: known?.device ?? null,
-      me: false,
-      mine: known?.person.id === me.id,
-      lastHere: known?.at ?? null,
-      role: 'follower',
-      voter: true,
-      reach: 'lost',
-      way: 'straight',
-      term: null,
-      log: null,
-    }
-  })
+/** Each absent member counts as a tab, even if one tab hosted several of them: they may come back in different tabs. */
+function lostTab(node: string, people: People, me: Known): Tab {
+  const known = people.memberOf(node)
+  return {
+    id: node,
+    code: codeOf(node),
+    person: people.ofNode(node),
+    boat: people.boats.of(node, people.ofNode(node)),
+    device: known?.device ?? null,
+    me: false,
+    mine: known?.person.id === me.id,
+    lastHere: known?.at ?? null,
+    role: 'follower',
+    voter: true,
+    reach: 'lost',
+    way: 'straight',
+    term: null,
+    log: null,
+  }
 }

@@ -100,7 +100,7 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
 }
 
 function tooFew({ tabs }: ClusterView, { voters, hosted, peers, pending }: Status): Notice {
-  const lost = tabs.filter(({ voter, reach }) => voter && reach === 'lost')
+  const lost = tabs.filter(({ voter, reach }) => voter && reach !== 'up')
   const linked = [...hosted, ...peers.flatMap(({ nodes }) => nodes)]
   const there = voters.filter((voter) => linked.includes(voter)).length
   const missing = Math.max(majorityOf(voters.length) - there, 1)

@@ -58,7 +58,7 @@ export class RecoveryState {
 
   view({ status, clusterView, missing, leaderlessSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView | null {
     if (REPLICA.levels.max < UNION_LEVEL) return null
-    const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach === 'lost') : missing
+    const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach !== 'up') : missing
     // Shorter times without a majority are caused by elections and slow links.
     const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)
     const canForce = isLeaderless && this.#client.canForceNewCluster

@@ -13,7 +13,7 @@
   import { displayName } from '../i18n/default-names.ts'
   import { saveAsFile } from '../ui/browser/download.ts'
   import type { TabBadge, Person, Tab } from '../view.ts'
-  import { numbered } from '../ui/messages/cluster.ts'
+  import { CLUSTER, numbered } from '../ui/messages/cluster.ts'
   import { isolate } from '../ui/messages/user-text.ts'
   import Choice from '../ui/components/Choice.svelte'
   import { clusterViewAt } from './cluster-at-time.ts'
@@ -41,7 +41,7 @@
     (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
     (node) => clusterView.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
-  const source = new LiveSource(host, clock, participantOf, follow)
+  const source = new LiveSource(host, clock, { participantOf, awaitsTabs: () => open.mesh.awaitsTabs }, follow)
   const playhead = new Playhead(source)
   /** Null unless this is a practice list: other lists do not allow fault injection. */
   const faults =
@@ -114,6 +114,8 @@
     // The person behind a closed tab may still be known from another of their tabs.
     const tab = clusterView.tabs.find((one) => nodeOf(one) === node) ?? clusterView.tabs.find(({ person }) => person.id === known?.id)
     const id = tab?.person.id ?? known?.id ?? personOf.get(node) ?? node
+    // All nodes of unknown people share one name, so that `namesOf` numbers them.
+    if (id === node) return { node, person: 'unknown', name: CLUSTER.unknownTab }
     personOf.set(node, id)
     if (tab !== undefined && knownPeople.get(id) !== tab.person) knownPeople.set(id, tab.person)
     const person = knownPeople.get(id)
@@ -126,12 +128,9 @@
     return person && (clusterView.tabs.find((tab) => nodeOf(tab) === node)?.boat ?? clusterView.boatOf?.(node, person))
   }
 
-  /** Numbers a person's tabs as the narration does. Null if the person has only one. */
   function nameOf(tab: Tab): string | null {
-    const node = nodeOf(tab)
-    const own = source.timeline.crew.filter(({ person }) => person === tab.person.id)
-    if (node === null || own.length < 2) return null
-    return tab.me ? `${names(node)}, ${REAL.thisTab}` : names(node)
+    const node = drawn(tab)
+    return node === undefined ? null : names(node.id)
   }
 
   function drawn(tab: Tab): DrawnNode | undefined {
@@ -146,7 +145,8 @@
     if (tab !== undefined || person === undefined || state === 'gone') return tab ?? null
     const mine = clusterView.tabs.some(({ me, person: one }) => me && one.id === person.id)
     const where = { id, code: id.slice(0, CODE_LENGTH), device: null, me: false, mine, lastHere: null, way: 'straight' } as const
-    return { ...where, person, role: 'follower', voter: true, reach: 'up', term: null, log: null }
+    const boat = boatOf(id, person)
+    return { ...where, ...(boat && { boat }), person, role: 'follower', voter: true, reach: 'up', term: null, log: null }
   }
 
   let then = $derived(clusterViewAt(frame, clusterView, tabOf))

@@ -49,7 +49,7 @@
             ></th
           >
           <td class="role">{roleName(node)}</td>
-          <td class="number">{node.term}</td>
+          <td class="number">{node.state === 'unknown' ? CLUSTER.unknown : node.term}</td>
           <td class="number">{logOf(node)?.lastIndex ?? CLUSTER.unknown}</td>
           <td class="number">{logOf(node)?.commitIndex ?? CLUSTER.unknown}</td>
         </tr>

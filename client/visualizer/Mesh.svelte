@@ -9,6 +9,7 @@
   import { namesOf } from './playback/node-names.ts'
   import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
   import UserText from '../ui/components/UserText.svelte'
+  import { labelOfTab } from '../ui/messages/cluster.ts'
   import { isLargeCluster, largeClusterPlaces, largeClusterRadius, largeClusterSides } from './large-cluster.ts'
   import { getHuesContext, getKeepersContext } from './flags.ts'
   import { sidesOf } from './labels.ts'
@@ -16,7 +17,7 @@
   import MeshNode from './MeshNode.svelte'
   import Messages from './Messages.svelte'
   import PartitionLine from './PartitionLine.svelte'
-  import { outline, REAL, NARRATION } from './descriptions.ts'
+  import { outline, NARRATION } from './descriptions.ts'
   import { edgesOf } from './edges.ts'
 
   interface Props {
@@ -105,8 +106,7 @@
         {node}
         {frame}
         {nameOf}
-        shown={node.id === own ? `${nameOf(node.id)}, ${REAL.you}` : nameOf(node.id)}
-        called={node.id === own ? `${nameOf(node.id)}, ${REAL.thisTab}` : nameOf(node.id)}
+        label={labelOfTab(nameOf(node.id), node.id === own)}
         {radius}
         {room}
         hue={hues.get(node.id) ?? 'slate'}

@@ -15,10 +15,8 @@
     node: DrawnNode
     frame: ClusterFrame
     nameOf: (id: NodeId) => string
-    /** Accessible name: the node's name plus any qualifier, such as "this tab". */
-    called: string
-    /** Short form of `called`, for the visible label. */
-    shown: string
+    /** The node's name, with a mark if it is this tab. */
+    label: string
     hue: Hue
     /** The node runs on a server. */
     isKeeper: boolean
@@ -41,8 +39,7 @@
     node,
     frame,
     nameOf,
-    called,
-    shown,
+    label,
     hue,
     isKeeper,
     place,
@@ -143,11 +140,11 @@
     style:justify-items={align}
     bind:clientWidth={wide}
     bind:clientHeight={high}
-    ><b bind:clientWidth={nameWide}><UserText words={shown} /></b>{#if !crowded}<span class="role"
+    ><b bind:clientWidth={nameWide}><UserText words={label} /></b>{#if !crowded}<span class="role"
         ><UserText words={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : words} /></span
       >{/if}</span
   >
-  <span {id} hidden><UserText words="{called}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : words}" /></span>
+  <span {id} hidden><UserText words="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : words}" /></span>
 </button>
 
 <style>

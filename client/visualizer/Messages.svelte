@@ -34,8 +34,13 @@
     readonly lost: boolean
   }
 
+  /** An unknown node reports nothing, so messages to it would look lost. */
+  let flights = $derived.by(() => {
+    const unknown = new Set(frame.nodes.flatMap(({ id, state }) => (state === 'unknown' ? [id] : [])))
+    return frame.flights.filter(({ to }) => !unknown.has(to))
+  })
   // Identical messages that left at the same time are drawn once, because Svelte throws on a duplicate key.
-  let drawn = $derived([...new Map(frame.flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values()])
+  let drawn = $derived([...new Map(flights.map((flight) => draw(flight, frame.at)).map((one) => [one.key, one])).values()])
 
   function draw(flight: Flight, at: number): Drawn {
     const [from, to] = [placeOf(flight.from), placeOf(flight.to)]

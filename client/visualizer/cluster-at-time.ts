@@ -25,6 +25,7 @@ export function clusterViewAt(frame: ClusterFrame, view: ClusterView, tabOf: (no
 
 function tabAt(tab: Tab, node: DrawnNode): Tab {
   const { role, state, term, voters, id } = node
+  if (state === 'unknown') return { ...tab, role: 'follower', reach: 'unknown', term: null, log: null }
   return {
     ...tab,
     role: role === 'pre-candidate' ? 'follower' : role,
@@ -37,6 +38,8 @@ function tabAt(tab: Tab, node: DrawnNode): Tab {
 
 function reachesMajority(frame: ClusterFrame, { id, voters }: DrawnNode): boolean {
   const side: readonly NodeId[] = partsOf(frame).find((part) => part.includes(id)) ?? []
-  const reachable = frame.nodes.filter((node) => node.state === 'up' && side.includes(node.id) && voters.includes(node.id))
+  // An unknown voter may well be running, so it is no reason to report a missing majority.
+  const mayRun = ({ state }: DrawnNode): boolean => state === 'up' || state === 'unknown'
+  const reachable = frame.nodes.filter((node) => mayRun(node) && side.includes(node.id) && voters.includes(node.id))
   return reachable.length > voters.length / 2
 }

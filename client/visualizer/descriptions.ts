@@ -2,6 +2,7 @@
 import type { NodeId } from '../../shared/raft/types.ts'
 import { isCut, leaderIn } from './playback/queries.ts'
 import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
+import { CLUSTER } from '../ui/messages/cluster.ts'
 import { sentences } from '../ui/messages/general.ts'
 import { isolate } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
@@ -103,7 +104,12 @@ export function outline({ nodes }: ClusterFrame, nameOf: (id: NodeId) => string)
     ...leaders.map(({ id, term }) => OUTLINE.leads(nameOf(id), term)),
     ...candidates.map(({ id, term, votes, voters }) => OUTLINE.campaigns(nameOf(id), term, votes.length, voters.length)),
   ]
-  return roles.length > 0 ? sentences(...roles) : OUTLINE.noLeader
+  return roles.length > 0 ? sentences(...roles) : noLeaderAmong(nodes)
+}
+
+/** An unknown node may be the leader. */
+function noLeaderAmong(nodes: readonly DrawnNode[]): string {
+  return nodes.some(({ state }) => state === 'unknown') ? CLUSTER.noLeader : OUTLINE.noLeader
 }
 
 export function editStatus({ agreed }: Edit): string {
@@ -128,8 +134,9 @@ export function describeOpening({ nodes }: ClusterFrame, name: (id: NodeId) => s
   const leader = nodes.find(({ role, state }) => role === 'leader' && state === 'up')
   if (leader !== undefined) return sentences(OUTLINE.count(nodes.length), OUTLINE.leads(name(leader.id), leader.term))
   const [term, ...more] = new Set(nodes.map(({ term }) => term))
-  const count = more.length === 0 ? OUTLINE.followers(nodes.length, term!) : OUTLINE.count(nodes.length)
-  return sentences(count, OUTLINE.noLeader)
+  const areAlike = more.length === 0 && nodes.every(({ state }) => state !== 'unknown')
+  const count = areAlike ? OUTLINE.followers(nodes.length, term!) : OUTLINE.count(nodes.length)
+  return sentences(count, noLeaderAmong(nodes))
 }
 
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */

@@ -16,7 +16,7 @@ export function edgesOf({ nodes, faults }: ClusterFrame): readonly DiagramEdge[]
 }
 
 function kindOf(a: DrawnNode, b: DrawnNode): DiagramEdge['is'] {
-  if (a.state === 'gone' || b.state === 'gone') return 'none'
+  if ([a, b].some(({ state }) => state === 'gone' || state === 'unknown')) return 'none'
   if (leads(a, b) || leads(b, a)) return 'live'
   return requestsVote(a, b) || requestsVote(b, a) ? 'asks' : 'calm'
 }

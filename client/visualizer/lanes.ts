@@ -22,14 +22,15 @@ export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly 
   const { nodes } = timeline.frameAt(timeline.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
   const lanes = new Map<NodeId, Span[]>(timeline.crew.map(({ node }) => [node, []]))
-  for (const { id, role, state } of nodes) if (state !== 'gone') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })
+  for (const { id, role, state } of nodes)
+    if (state === 'up' || state === 'paused') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })
   const end = (node: NodeId, at: Millis): void => {
     const span = open.get(node)
     if (span !== undefined && at > span.from) lanes.get(node)?.push({ ...span, to: at })
     open.delete(node)
   }
   for (const event of timeline.events) {
-    if (event.is === 'gone') end(event.node, event.at)
+    if (event.is === 'gone' || event.is === 'unknown') end(event.node, event.at)
     if (event.is !== 'turn') continue
     const is = event.now.role === undefined ? (open.get(event.node)?.is ?? 'follower') : SHOWN_AS[event.now.role]
     if (open.get(event.node)?.is === is) continue

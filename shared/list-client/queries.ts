@@ -74,6 +74,11 @@ export function connectedTabsOf({ host }: Hosting): ConnectedTabs {
   return { own, tabs }
 }
 
+/** True if a tab that hosted the node has been connected since this page opened. */
+export function hasMet({ host }: Hosting, node: NodeId): boolean {
+  return host.routes.personOf(node) !== null || host.routes.startedAs(node) > 0
+}
+
 /** A member of the configuration in force. */
 export interface ListMember {
   readonly node: NodeId

@@ -116,6 +116,11 @@ export class Mesh implements Transport {
     return worst === 'apart' && this.#faults.isHealing(now) ? 'trying' : worst
   }
 
+  /** True if the room has a tab whose first link is not up yet. In a large room that can take a minute (N16). */
+  get awaitsTabs(): boolean {
+    return [...this.#peers.values()].some((peer) => peer.isAwaited)
+  }
+
   /** Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a listener. */
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()

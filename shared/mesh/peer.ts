@@ -87,6 +87,11 @@ export class MeshPeer {
     return this.#direct.isConnecting
   }
 
+  /** True if the peer is in the room and its first link is not up yet. */
+  get isAwaited(): boolean {
+    return this.link === null && this.#direct.missing?.isAgain === false && !this.#owner.isCut(this.tab)
+  }
+
   get isIdle(): boolean {
     return this.#direct.isIdle && this.#relayed.link === null
   }

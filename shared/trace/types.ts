@@ -62,6 +62,8 @@ export type Event = { readonly at: Millis } & (
     }
   | { readonly is: 'asked'; readonly node: NodeId; readonly edit: string; readonly text: string }
   | { readonly is: 'gone'; readonly node: NodeId }
+  /** The recording tab has not met the node, so it cannot tell what the node does, or whether it runs. */
+  | { readonly is: 'unknown'; readonly node: NodeId }
   | { readonly is: 'deed'; readonly deed: UserAction }
 )
 
@@ -78,7 +80,7 @@ export interface DrawnNode extends NodeView {
   readonly id: NodeId
   /** When the election timer was last started. */
   readonly timerSince: Millis
-  readonly state: 'up' | 'paused' | 'gone'
+  readonly state: 'up' | 'paused' | 'gone' | 'unknown'
 }
 
 export interface Flight extends MessageSummary {

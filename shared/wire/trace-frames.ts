@@ -74,13 +74,13 @@ const SEEN_HEAD = group('', {
 /** The events of a tab's nodes, timed by that tab's clock. */
 export type SeenEvents = Of<typeof SEEN_HEAD> & { readonly events: readonly Event[] }
 
-/** The header, the table of ids, and the events. User actions are not sent, because the tab that performed them already has them. */
+/** The header, the table of ids, and the events. User actions and unknown nodes are not sent, because they concern only one panel. */
 const SEEN: Format<SeenEvents> = {
   size: SEEN_HEAD.size + 2,
   like: { is: 'own' },
   put(to, seen) {
     const ids = new IdTable([])
-    const sendable = seen.events.filter((event) => event.is !== 'deed')
+    const sendable = seen.events.filter((event) => event.is !== 'deed' && event.is !== 'unknown')
     const events = packed(list(eventFormat(ids), EVENTS_MAX), sendable)
     SEEN_HEAD.put(to, seen)
     to.push(ids.all, ...events)
@@ -98,7 +98,7 @@ export const { encode: encodeFaults, decode: decodeFaults } = framed('faults', L
 
 // The events of a recording as arrays. A frame has a table of all ids, and the events refer to it.
 
-type SeenEvent = Exclude<Event, { readonly is: 'deed' }>
+type SeenEvent = Exclude<Event, { readonly is: 'deed' | 'unknown' }>
 
 const EVENTS = ['turn', 'asked', 'gone'] as const
 const SUMMARIES_MAX = 1_000

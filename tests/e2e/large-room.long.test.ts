@@ -29,6 +29,26 @@ function trackConnections(): void {
 const linksOf = ({ page }: Tab): Promise<number> =>
   page.evaluate(() => [...window.connections].filter(({ connectionState }) => connectionState === 'connected').length)
 
+/** A newcomer reaches the other learners only after five seconds. Checks every state of its panel until it has reached them all. */
+async function expectNoneGoneWhileConnecting({ page, cluster }: Tab): Promise<void> {
+  const seen = await page.evaluateHandle(() => {
+    const gone = new Set<string | undefined>()
+    const look = (): void => {
+      for (const boat of document.querySelectorAll<HTMLElement>('button[data-role="gone"]')) gone.add(boat.dataset['node'])
+    }
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, attributes: true })
+    return gone
+  })
+  await cluster.click()
+  const panel = page.getByRole('complementary', { name: 'Cluster' })
+  await page.getByRole('button', { name: `Cluster: ${TABS} tabs, all connected` }).waitFor({ timeout: 60_000 })
+  await panel.locator('button[data-role="unknown"]').first().waitFor({ state: 'detached' })
+  // One tab was closed.
+  expect(await seen.evaluate((gone) => gone.size)).toBeLessThanOrEqual(1)
+  const own = await panel.getByRole('rowheader', { name: /, this tab$/ }).innerText()
+  expect(await panel.locator('[data-node] b').filter({ hasText: ', this tab' }).innerText()).toBe(own.trim())
+}
+
 test('N15: twelve tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
   environment.play(async (scenario) => {
     for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(trackConnections)
@@ -48,6 +68,7 @@ test('N15: twelve tabs agree edits over a sparse topology, also after one leaves
 
     await last.close()
     const next = await scenario.open('D', 'next', tabs[0]!.link)
+    await expectNoneGoneWhileConnecting(next)
     await scenario.untilJoined([...tabs.slice(0, -1), next])
     await next.add('by the next')
     expect(await scenario.agree()).toHaveLength(3)

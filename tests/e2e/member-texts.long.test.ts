@@ -47,7 +47,7 @@ describe('texts about other members', () => {
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
       await ana!.reload()
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
-      await ana!.page.getByRole('row', { name: /Ben’s computer Last seen today/ }).waitFor()
+      await ana!.page.getByRole('row', { name: /Ben Computer Last seen today/ }).waitFor()
       expect((await codesOf(ana!)).toSorted()).toEqual(codes)
 
       // The front page must count the last edit even though the tab closes right after it.

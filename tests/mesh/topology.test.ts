@@ -36,6 +36,16 @@ test('N15: in a large room, voters connect to every tab and relay between non-vo
   expect(tabs[6]!.eventLog).toContain(`a says ${Buffer.from('hi').toString('base64')}`)
 })
 
+test('N15: a newcomer to a large room awaits tabs until it has reached the last one', async () => {
+  room('aBcdEf')
+  await clock.pass(10_000)
+  const newcomer = room('g')[0]!
+  await clock.pass(2_000)
+  expect([reached(newcomer), newcomer.mesh.awaitsTabs]).toEqual([2, true])
+  await clock.pass(10_000)
+  expect([reached(newcomer), newcomer.mesh.awaitsTabs]).toEqual([6, false])
+})
+
 test('N15: a small room is a full mesh', async () => {
   const tabs = room('aBcd')
   await clock.pass(10_000)

@@ -38,7 +38,7 @@ function pageOf(id: string) {
       cluster: 'one',
     }
     const status = { tab: id, id, leader: null, voters: [], learners: [], hosted: [id] }
-    const open = { client: { host }, faults: null, pathTo: () => 'straight', iceProblem: () => null }
+    const open = { client: { host }, mesh: { awaitsTabs: false }, faults: null, pathTo: () => 'straight', iceProblem: () => null }
     const { tabs } = clusterViewOf(open as never, status as never, people, personOf(id))
     return {
       numbers: Object.fromEntries(tabs.map((tab) => [tab.id, tab.boat!.number])),

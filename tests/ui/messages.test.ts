@@ -94,14 +94,21 @@ describe('UI 6 cluster status texts', () => {
     expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs connected')
   })
 
-  test("tab names distinguish this tab, the user's other tabs, and other users' devices", () => {
-    const [me, other] = viewOf(2, 2).tabs
-    expect([me!, { ...other!, mine: true }, { ...other!, device: 'phone' }, other!].map((tab) => nameOfTab(tab))).toEqual([
-      'You, this tab',
-      'You, another tab',
-      'Ben’s phone',
-      'Ben',
-    ])
+  test('a tab has the same name in its row, as the leader and as a relay', () => {
+    const view = viewOf(3, 3)
+    const [me, leader, third] = view.tabs
+    for (const more of [{ mine: true }, { device: 'phone' }]) {
+      const second = { ...leader!, ...more, boat: { hue: 'plum', number: 2 } } as const
+      const all = { ...view, tabs: [me!, second, third!] }
+      expect(nameOfTab(second)).toBe('Ben 2')
+      expect(leadershipText(all)).toBe('This tab is a follower in term 7. Ben 2 leads.')
+      expect(withoutIsolates(standingOf({ ...third!, way: { over: second.id } }, all, 0))).toBe('Follower, via Ben 2')
+    }
+  })
+
+  test('a tab whose user was never connected gets no made-up name', () => {
+    const [, other] = viewOf(1, 2).tabs
+    expect(nameOfTab({ ...other!, person: person(other!.id) })).toBe('Unknown tab')
   })
 })
 

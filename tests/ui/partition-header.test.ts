@@ -33,7 +33,13 @@ function header(cut: readonly string[], voters = NODES): string {
     majority: true,
     pending: 0,
   }
-  const open = { client: { host, status }, faults: { cut }, pathTo: () => 'straight', iceProblem: () => null } as never
+  const open = {
+    client: { host, status },
+    mesh: { awaitsTabs: false },
+    faults: { cut },
+    pathTo: () => 'straight',
+    iceProblem: () => null,
+  } as never
   return clusterStatusText(clusterViewOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
 }
 

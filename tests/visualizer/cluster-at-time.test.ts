@@ -10,7 +10,7 @@ import { drawn, frameOf } from './fixture.ts'
 const NAMES = ['ana', 'ben', 'chi', 'dov', 'eve']
 
 function tab(id: string): Tab {
-  const person = { id, name: id, flag: { hue: 'blue', pattern: 'plain' } } as unknown as Tab['person']
+  const person = { id: `person ${id}`, name: id, flag: { hue: 'blue', pattern: 'plain' } } as unknown as Tab['person']
   const where = { me: id === 'ana', mine: id === 'ana', device: null, lastHere: null, reach: 'up', way: 'straight' } as const
   return { id, code: id, person, ...where, role: 'follower', voter: true, term: 9, log: null }
 }
@@ -63,4 +63,13 @@ test('a stale leader in a minority partition is shown as leader without a majori
   const partitioned = viewAt(frameOf({ nodes: nodes((id) => roles[id] ?? {}), faults: [cut] }))
   expect(leadershipText(partitioned)).toBe('This tab is the leader in term 3, but too few tabs are connected to agree on anything.')
   expect(tabStatusText(partitioned.tabs[0]!, partitioned, 0)).toBe('Leader, without a majority')
+})
+
+test('an unknown node has no role, term or log in the table, and does not count against the majority', () => {
+  const view = viewAt(
+    frameOf({ nodes: nodes((id) => (id === 'ana' ? { term: 3 } : id === 'ben' ? { role: 'leader', term: 3 } : { state: 'unknown' })) }),
+  )
+  expect(view.tabs[2]).toMatchObject({ reach: 'unknown', term: null, log: null })
+  expect(tabStatusText(view.tabs[2]!, view, 0)).toBe('Not connected yet')
+  expect(withoutIsolates(leadershipText(view))).toBe('This tab is a follower in term 3. ben leads.')
 })

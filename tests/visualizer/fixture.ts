@@ -1,4 +1,5 @@
 /** Builders for test frames, nodes and log entries. */
+import type { WatchedRoom } from '../../client/visualizer/live/collector.ts'
 import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
 
 export function drawn(id: string, more: Partial<DrawnNode> = {}): DrawnNode {
@@ -26,3 +27,6 @@ export function frameOf(more: Partial<ClusterFrame>): ClusterFrame {
 export function entry(term: number, text = ''): Cell {
   return { term, kind: text === '' ? 'noop' : 'command', edit: text === '' ? null : `s.${text}`, text }
 }
+
+/** A room in which every tab has been connected. Nodes are named by their ids. */
+export const SETTLED_ROOM: WatchedRoom = { participantOf: (node) => ({ node, person: node, name: node }), awaitsTabs: () => false }

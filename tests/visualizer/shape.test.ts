@@ -65,7 +65,7 @@ test('an entry that a majority has stored is not shown as committed until its le
 test('a side of a partition can commit if it has a majority of the voters, regardless of learners', () => {
   const voters = ['ana', 'ben', 'chi']
   const nodes = ['ana', 'ben', 'chi', 'dov', 'eve'].map((id) => drawn(id, { voters }))
-  expect(describeSide(frameOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot commit')
+  expect(describeSide(frameOf({ nodes }), ['ana', 'dov', 'eve'])).toBe('1 of 3 cannot')
   expect(describeSide(frameOf({ nodes }), ['ben', 'chi'])).toBe('2 of 3 can commit')
 })
 

@@ -28,6 +28,7 @@
     readonly hue: Tab['person']['flag']['hue']
   }
 
+  const ORDER = { up: 0, unknown: 1, lost: 2 } as const
   const WIDE_MAX = 7
   const NARROW_MAX = 5
   /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
@@ -52,15 +53,15 @@
 
   function displayOrder({ tabs, leader }: ClusterView): readonly Tab[] {
     const own = tabs.filter((tab) => tab.me)
-    const others = tabs.filter((tab) => !tab.me).sort((a, b) => Number(a.reach === 'lost') - Number(b.reach === 'lost') || byNumber(a, b))
+    const others = tabs.filter((tab) => !tab.me).sort((a, b) => ORDER[a.reach] - ORDER[b.reach] || byNumber(a, b))
     const line = [...own, ...others]
     const at = line.findIndex((tab) => tab.id === leader)
     if (at >= NARROW_MAX) line.splice(NARROW_MAX - 1, 0, ...line.splice(at, 1))
     return line
   }
 
-  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'learner' | 'lost' | 'keeper' | 'keeper-leads' {
-    if (tab.reach === 'lost') return 'lost'
+  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
+    if (tab.reach !== 'up') return tab.reach
     if (tab.device === 'server') return tab.id === clusterView.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
     // Only the current leader gets a pennant. A stale leader is drawn as a follower.

@@ -11,7 +11,8 @@
   import Lazy from '../components/Lazy.svelte'
   import UserText from '../components/UserText.svelte'
   import MissingDevicesCard from '../list/MissingDevicesCard.svelte'
-  import { CLUSTER, leadershipText, nameOfTab, roleOf, tabStatusText } from '../messages/cluster.ts'
+  import { isKnown } from '../list/offline-status.ts'
+  import { CLUSTER, deviceOfTab, labelOfTab, leadershipText, nameOfTab, roleOf, tabStatusText } from '../messages/cluster.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
 
@@ -47,11 +48,11 @@
 
   /** The leader comes first, then this tab, then the others. Tabs that are not connected come last. */
   function rank(tab: Tab): number {
-    return tab.id === shown.leader ? 0 : tab.reach === 'lost' ? 3 : tab.me ? 1 : 2
+    return tab.id === shown.leader ? 0 : tab.me ? 1 : { up: 2, unknown: 3, lost: 4 }[tab.reach]
   }
 
-  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'lost' | 'keeper' | 'keeper-leads' {
-    if (tab.reach === 'lost') return 'lost'
+  function shape(tab: Tab): 'follower' | 'candidate' | 'leader' | 'old' | 'learner' | 'unknown' | 'lost' | 'keeper' | 'keeper-leads' {
+    if (tab.reach !== 'up') return tab.reach
     if (tab.device === 'server') return tab.id === shown.leader ? 'keeper-leads' : 'keeper'
     if (!tab.voter) return 'learner'
     return tab.role === 'leader' && shown.leader !== null && tab.id !== shown.leader ? 'old' : tab.role
@@ -64,7 +65,7 @@
     <table>
       <thead>
         <tr>
-          <th scope="col">{CLUSTER.tab}</th>
+          <th scope="col">{CLUSTER.id}</th>
           <th scope="col">{CLUSTER.name}</th>
           <th scope="col">{CLUSTER.role}</th>
           <th scope="col" class="number">{CLUSTER.term}</th>
@@ -74,11 +75,16 @@
       </thead>
       <tbody>
         {#each tabs as tab (tab.id)}
-          <tr data-role={roleOf(tab)} class:lost={tab.reach === 'lost'}>
+          {@const device = deviceOfTab(tab)}
+          <tr data-role={tab.reach === 'unknown' ? 'unknown' : roleOf(tab)} class:lost={tab.reach === 'lost'}>
             <td class="tab"><Boat is={shape(tab)} hue={hueOf(tab)} size={22} /><code>{tab.code}</code></td>
             <th scope="row">
               <span class="who">
-                <Flag flag={tab.person.flag} size={16} /><span><UserText words={details?.nameOf(tab) ?? nameOfTab(tab)} /></span>
+                {#if isKnown(tab)}<Flag flag={tab.person.flag} size={16} />{/if}
+                <span>
+                  <UserText words={labelOfTab(details?.nameOf(tab) ?? nameOfTab(tab), tab.me)} />
+                  {#if device !== null}<small>{device}</small>{/if}
+                </span>
               </span>
             </th>
             <td class="role"><UserText words={tabStatusText(tab, shown, Date.now())} /></td>
@@ -93,6 +99,7 @@
       </tbody>
     </table>
   </div>
+  <p class="about-id">{CLUSTER.aboutId}</p>
 {/snippet}
 
 <aside class={whole ? 'whole' : 'panel'} aria-label={GENERAL.cluster} tabindex="-1" {@attach manageFocus}>
@@ -232,6 +239,16 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  small,
+  .about-id {
+    display: block;
+    color: var(--ink-2);
+    font-size: var(--text-xs);
+    font-weight: 400;
+  }
+  .about-id {
+    margin-block: var(--s2);
+  }
   .role {
     color: var(--ink-2);
   }
@@ -282,11 +299,18 @@
       padding-inline: 0.25rem;
     }
   }
-  /* At 400% zoom, hide the tab codes. The boat icons still distinguish the tabs. */
-  @media (max-width: 24rem) {
+  /* On a phone the ID goes below the boat, so that the last column stays visible. */
+  @media (max-width: 26rem) {
     code {
-      display: none;
+      display: block;
+      margin-block-start: 0.125rem;
+      margin-inline-start: 0;
     }
+    tbody th {
+      min-width: 5.5rem;
+    }
+  }
+  @media (max-width: 24rem) {
     tbody th {
       min-width: 4rem;
     }

@@ -20,7 +20,7 @@ import type {
 
 /** Extra content that the visualizer adds to each row of the cluster table. */
 export interface ClusterRowDetails {
-  /** The name by which the visualizer distinguishes several tabs of one user, or null. */
+  /** The tab's name in the diagram, which also numbers the unknown tabs. Null if it is not drawn. */
   readonly nameOf: (tab: Tab) => string | null
   /** Renders the tail of the tab's log. */
   readonly log: Snippet<[Tab]>

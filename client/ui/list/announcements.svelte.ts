@@ -6,7 +6,7 @@ import { isAlone } from './offline-status.ts'
 import { diffRows } from '../rows/diff.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Holder, Item, ActivityEntry, PersonId, View } from '../../view.ts'
-import { clusterStatusText } from '../messages/cluster.ts'
+import { clusterStatusText, nameOfTab } from '../messages/cluster.ts'
 import { count, nameOf, short, GENERAL } from '../messages/general.ts'
 import { takenFirstText } from '../messages/taking.ts'
 import { withoutIsolates } from '../messages/user-text.ts'
@@ -60,7 +60,7 @@ export class Announcer {
     this.#announceQuorumLoss(view)
     const leader = view.clusterView.tabs.find((tab) => tab.id === view.clusterView.leader)
     if (leader !== undefined && leader.id !== this.#leader) {
-      if (panel && this.#leader !== null) this.announce(CLUSTER.newLeader(leader.me ? null : nameOf(leader.person), leader.term))
+      if (panel && this.#leader !== null) this.announce(CLUSTER.newLeader(leader.me ? null : nameOfTab(leader), leader.term))
       this.#leader = leader.id
     }
   }

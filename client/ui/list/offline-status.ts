@@ -17,7 +17,7 @@ export function isKnown({ id, person }: Tab): boolean {
 
 /** The users whose disconnected voters the edits wait for. Empty if any of them is unknown. */
 export function absentees({ tabs }: ClusterView): readonly Person[] {
-  const lost = tabs.filter(({ mine, reach, voter }) => !mine && reach === 'lost' && voter)
+  const lost = tabs.filter(({ mine, reach, voter }) => !mine && reach !== 'up' && voter)
   if (!lost.every(isKnown)) return []
   const people = lost.map(({ person }) => person)
   return [...new Map(people.map((person) => [person.id, person])).values()]

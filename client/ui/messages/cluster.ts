@@ -1,9 +1,9 @@
 /** UI texts about the cluster and its tabs. */
 import type { TabBadge, ClusterView, Millis, Person, Tab, View } from '../../view.ts'
-import { isAlone } from '../list/offline-status.ts'
+import { isAlone, isKnown } from '../list/offline-status.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { listUsers, sentences, when } from './general.ts'
-import { RECOVERY, ownedBy } from './recovery.ts'
+import { RECOVERY } from './recovery.ts'
 import { isolate } from './user-text.ts'
 
 export const CLUSTER = textsOf('cluster')
@@ -14,11 +14,13 @@ export function clusterStatusText(
   shows: { readonly sending: boolean; readonly choosing: boolean },
 ): readonly [string, string] {
   const all = cluster.tabs.length
+  if (cluster.isConnecting === true && cluster.mood === 'too-few') return CLUSTER.connecting(all)
   if (isAlone(cluster)) return CLUSTER.onlyYou
   if (cluster.mood === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
   if (shows.choosing) return [CLUSTER.choosing, '']
   if (shows.sending) return [CLUSTER.sending(cluster.sending), '']
   if (all <= 1) return CLUSTER.oneTab
+  if (cluster.isConnecting === true) return CLUSTER.connecting(all)
   if (cluster.inTouch < all) return CLUSTER.inTouch(cluster.inTouch, all)
   return cluster.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allInTouch(all)
 }
@@ -53,9 +55,7 @@ function roleAndLeaderText(cluster: ClusterView): string {
   const isOver = me.role === 'leader' && leader?.me === false
   const mine = sentences(CLUSTER.thisTab(roleOf(me), me.term, isCutOff), isOver ? CLUSTER.termIsOver : '')
   if (isCutOff || leader?.me === true) return mine
-  if (leader === undefined) return sentences(mine, CLUSTER.noLeader)
-  if (!leader.mine) return sentences(mine, CLUSTER.leads(ownedBy(leader.person, leader.device)))
-  return sentences(mine, leader.boat?.number ? CLUSTER.leads(numbered(leader.person, leader.boat)) : CLUSTER.yoursLeads)
+  return sentences(mine, leader === undefined ? CLUSTER.noLeader : CLUSTER.leads(nameOfTab(leader)))
 }
 
 /** A user's name with the tab's number, if it has one: "Ana 2" is Ana's second tab. */
@@ -69,21 +69,30 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
 
 /** A tab's role and connection state, for its row in the cluster table. */
 export function tabStatusText(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
+  if (tab.reach === 'unknown') return CLUSTER.notYetConnected
   if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.outOfTouch : CLUSTER.lastHere(when(tab.lastHere, now))
   return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }
 
-/** Appends the relay, if there is one: "Follower, via Ana’s laptop". */
+/** Appends the relay, if there is one: "Follower, via Ana". */
 function withRelay(role: string, { way }: Tab, tabs: readonly Tab[]): string {
   if (way === 'straight') return role
   if (way === 'server') return CLUSTER.overServer(role)
   const relayPeer = tabs.find(({ id }) => id === way.over)
-  if (relayPeer === undefined) return CLUSTER.overTab(role)
-  return relayPeer.mine ? CLUSTER.overYours(role) : CLUSTER.over(role, ownedBy(relayPeer.person, relayPeer.device))
+  return relayPeer === undefined ? CLUSTER.overTab(role) : CLUSTER.over(role, nameOfTab(relayPeer))
 }
 
-/** "You, this tab", "Ben’s phone", or "Ben" if the device is unknown. */
+/** The name of a tab in all texts about the cluster: "Ben", or "Ben 2" if Ben has several tabs. */
 export function nameOfTab(tab: Tab): string {
-  if (tab.mine) return tab.me ? CLUSTER.youHere : CLUSTER.youElsewhere
-  return ownedBy(tab.person, tab.device)
+  return isKnown(tab) ? numbered(tab.person, tab.boat) : CLUSTER.unknownTab
+}
+
+/** A tab's label in the diagram and the table: its name, and a mark if it is this tab. */
+export function labelOfTab(name: string, isThisTab: boolean): string {
+  return isThisTab ? CLUSTER.thisTabNamed(name) : name
+}
+
+/** The kind of device of another browser's tab. Null for a server, whose name says so, and if it is unknown. */
+export function deviceOfTab({ mine, device }: Tab): string | null {
+  return !mine && (device === 'phone' || device === 'tablet' || device === 'computer') ? CLUSTER.devices[device] : null
 }

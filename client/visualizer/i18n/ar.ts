@@ -163,10 +163,11 @@ const says: NarrationTexts = {
     cut: 'اقطع الشبكة: القائد وتابع هنا، وثلاث عقد هناك.',
     silence: (others, old) => `لا تصل نبضات ${old} إلى ${others}. سينتهي مؤقت إحدى هذه العقد.`,
     twoLeaders: 'قائدان في فترتين مختلفتين. أضف عنصرًا في كل جانب.',
-    onlyOne: (agreed, waiting, few) => `«${agreed}» معتمد: حفظته أغلبية من خمسة. أما «${waiting}» فلا: ${few} من 5 ليست أغلبية. أصلح الشبكة.`,
+    onlyOne: (agreed, waiting, few) =>
+      `«${agreed}» معتمد: حفظته أغلبية من خمسة. أما «${waiting}» فلا: ${few} من 5 ليست أغلبية. أصلح الشبكة.`,
     laterTerm: (old) => `وصل إلى ${old} خبر فترة أحدث، فأصبح الدور تابعًا. يجب أن يطابق السجل سجل القائد الجديد.`,
     rolledBack: (text) => `تم التراجع عن «${text}»، وهذا يحدث فقط لإدخالات لم تُعتمد. أعاد التبويب الذي كُتب فيه إرساله.`,
-    leadsStill: (old) => `عادت الشبكة كاملة قبل أن يقود أحد آخر: ما زالت القيادة لدى ${old}.`,
+    leadsStill: (old) => `تم إصلاح الشبكة قبل أن يقود أحد آخر: ما زالت القيادة لدى ${old}.`,
     same: 'يتبع الجميع قائدًا واحدًا من جديد، وكل السجلات متطابقة.',
     onEveryList: (edits) => `${edits === 2 ? 'كلاهما' : 'كلها'} في كل قائمة، مرة واحدة وبالترتيب نفسه.`,
   },
@@ -214,8 +215,6 @@ export const ar: VisualizerTexts = {
     close: 'إغلاق المجموعة',
     election: 'آخر انتخاب',
     beside: 'بجانب القائمة',
-    thisTab: 'هذا التبويب',
-    you: 'أنت',
     save: 'حفظ التسجيل',
     saved: 'تسجيل مجموعة',
     earlier: 'التعديلات التي سبقت فتح هذه اللوحة تظهر هنا بلا وقت.',
@@ -225,7 +224,15 @@ export const ar: VisualizerTexts = {
     nameOfPractice: 'تدريب',
     obeyed: 'هذه قائمة تدريب: عند فتحها في عدة تبويبات، يحدث فيها ما يُفعل هنا. لتعطيل تبويب، يكفي إغلاقه.',
   },
-  roles: { follower: 'تابع', candidate: 'مرشح', leader: 'قائد', learner: 'متعلم', gone: 'غائب', paused: 'متوقف مؤقتًا' },
+  roles: {
+    follower: 'تابع',
+    candidate: 'مرشح',
+    leader: 'قائد',
+    learner: 'متعلم',
+    gone: 'غائب',
+    paused: 'متوقف مؤقتًا',
+    unknown: 'غير معروف',
+  },
   standing: {
     after: (role, more) => `${role}، ${more}`,
     asks: (term) => `تصويت أولي، الفترة ${term}`,
@@ -249,7 +256,7 @@ export const ar: VisualizerTexts = {
       const what = text === '' ? ENTRY[kind] : `«${text}»`
       return `الإدخال ${index}، الفترة ${term}${what === '' ? '' : `: ${what}`}. في ${stored} من ${of} سجلات، ${isCommitted ? 'معتمد' : 'لم يُعتمد هنا بعد'}`
     },
-    side: (there, of, can) => `${there} من ${of} ${can ? 'يمكنها الاعتماد' : 'لا يمكنها الاعتماد'}`,
+    side: (there, of, can) => `${there} من ${of} ${can ? 'يمكنها الاعتماد' : 'لا يمكنها'}`,
   },
   table: {
     name: 'الاسم',

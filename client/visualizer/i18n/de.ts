@@ -159,8 +159,7 @@ const says: NarrationTexts = {
   },
   leaderGone: {
     stop: (who) => `${who} führt, solange die anderen die Heartbeats empfangen. Halte das an.`,
-    farewell: (who) =>
-      `${who} hat sich abgemeldet und einen Nachfolger benannt. Dieser Knoten muss nicht auf seinen Timer warten.`,
+    farewell: (who) => `${who} hat sich abgemeldet und einen Nachfolger benannt. Dieser Knoten muss nicht auf seinen Timer warten.`,
     silence: 'Die anderen empfangen keine Heartbeats, also startet nichts ihre Timer neu. Einer wird ablaufen.',
     asks: (who, term) => `${who} bittet um Stimmen, Term ${term}. Nötig sind weiter drei von fünf: Der fehlende Knoten zählt mit.`,
     bringBack: (who, term, old) => `${who} führt in Term ${term}. Hol ${old} zurück.`,
@@ -215,7 +214,7 @@ export const de: VisualizerTexts = {
     stop: 'Stopp',
     next: 'Weiter',
     tools: 'Tools',
-    shownAs: 'Ansicht',
+    shownAs: 'Darstellung',
     picture: 'Grafik',
     words: 'Text',
     now: 'Jetzt',
@@ -233,8 +232,6 @@ export const de: VisualizerTexts = {
     close: 'Cluster schließen',
     election: 'Letzte Wahl',
     beside: 'Neben der Liste zeigen',
-    thisTab: 'dieser Tab',
-    you: 'du',
     save: 'Aufnahme speichern',
     saved: 'Aufnahme eines Clusters',
     earlier: 'Änderungen vor dem Öffnen dieser Ansicht haben keinen Zeitstempel.',
@@ -244,7 +241,15 @@ export const de: VisualizerTexts = {
     nameOfPractice: 'Übung',
     obeyed: 'Das ist eine Übungsliste: Öffne sie in mehreren Tabs, und was du hier tust, geschieht dort. Zum Abstürzen schließe einen Tab.',
   },
-  roles: { follower: 'Follower', candidate: 'Kandidat', leader: 'Leader', learner: 'Learner', gone: 'Weg', paused: 'Pause' },
+  roles: {
+    follower: 'Follower',
+    candidate: 'Kandidat',
+    leader: 'Leader',
+    learner: 'Learner',
+    gone: 'Weg',
+    paused: 'Pause',
+    unknown: 'Unbekannt',
+  },
   standing: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `Pre-Vote, Term ${term}`,
@@ -268,7 +273,7 @@ export const de: VisualizerTexts = {
       const what = text === '' ? ENTRY[kind] : `„${text}“`
       return `Eintrag ${index}, Term ${term}${what === '' ? '' : `: ${what}`}. In ${stored} von ${of} Logs, ${isCommitted ? 'committet' : 'hier noch nicht committet'}`
     },
-    side: (there, of, can) => `${there} von ${of} ${can ? 'können committen' : 'können nicht committen'}`,
+    side: (there, of, can) => `${there} von ${of} ${can ? 'können committen' : 'können es nicht'}`,
   },
   table: {
     name: 'Name',

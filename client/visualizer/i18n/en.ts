@@ -41,9 +41,6 @@ export const en = {
     close: 'Close cluster',
     election: 'Last election',
     beside: 'Show beside list',
-    thisTab: 'this tab',
-    /** Short form of `thisTab`, for a node's label. */
-    you: 'you',
     save: 'Save recording',
     saved: 'Cluster recording',
     earlier: 'Edits made before you opened this panel have no timestamp.',
@@ -54,7 +51,15 @@ export const en = {
     obeyed: 'This is a practice list: open it in several tabs, and the tools will act on them. To crash a tab, close it.',
   },
 
-  roles: { follower: 'Follower', candidate: 'Candidate', leader: 'Leader', learner: 'Learner', gone: 'Gone', paused: 'Paused' },
+  roles: {
+    follower: 'Follower',
+    candidate: 'Candidate',
+    leader: 'Leader',
+    learner: 'Learner',
+    gone: 'Gone',
+    paused: 'Paused',
+    unknown: 'Unknown',
+  },
   /** Node status details, shown after the role. */
   standing: {
     after: (role: string, more: string) => `${role}, ${more}`,
@@ -82,7 +87,7 @@ export const en = {
       const what = text === '' ? ENTRY[kind] : `“${text}”`
       return `Entry ${index}, term ${term}${what === '' ? '' : `: ${what}`}. In ${stored} of ${of} logs, ${isCommitted ? 'committed' : 'not committed here yet'}`
     },
-    side: (there: number, of: number, can: boolean) => `${there} of ${of} ${can ? 'can commit' : 'cannot commit'}`,
+    side: (there: number, of: number, can: boolean) => `${there} of ${of} ${can ? 'can commit' : 'cannot'}`,
   },
 
   table: {

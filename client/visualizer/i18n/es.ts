@@ -164,7 +164,8 @@ const says: NarrationTexts = {
     asks: (who, term) => `${who} pide votos, mandato ${term}. Sigue necesitando tres de cinco: el nodo que falta también cuenta.`,
     bringBack: (who, term, old) => `${who} lidera el mandato ${term}. Trae de vuelta a ${old}.`,
     leadsStill: (who, term) => `${who} ha vuelto antes de que nadie ocupara su lugar, y lidera el mandato ${term}.`,
-    follows: (who) => `${who} ahora sigue al líder y recibe lo que le falta. Cinco nodos siguen funcionando mientras tres estén conectados.`,
+    follows: (who) =>
+      `${who} ahora sigue al líder y recibe lo que le falta. Cinco nodos siguen funcionando mientras tres estén conectados.`,
   },
   splitVote: {
     together: 'Cuatro nodos: la mayoría son tres. Dos temporizadores están a punto de vencer a la vez.',
@@ -184,7 +185,7 @@ const says: NarrationTexts = {
     laterTerm: (old) => `${old} oyó de un mandato posterior y ahora sigue al líder. Su registro debe coincidir con el del nuevo líder.`,
     rolledBack: (text) =>
       `«${text}» se deshizo, como solo pasa con entradas no comprometidas. La pestaña donde se escribió lo ha enviado de nuevo.`,
-    leadsStill: (old) => `La red está entera antes de que nadie más pudiera liderar: ${old} sigue liderando.`,
+    leadsStill: (old) => `La red se ha reparado antes de que nadie más pudiera liderar: ${old} sigue liderando.`,
     same: 'Todos siguen otra vez a un líder, y todos los registros son iguales.',
     onEveryList: (edits) => `${edits === 2 ? 'Los dos' : 'Todos'} están en cada lista, una vez y en el mismo orden.`,
   },
@@ -233,8 +234,6 @@ export const es: VisualizerTexts = {
     close: 'Cerrar el clúster',
     election: 'Última elección',
     beside: 'Junto a la lista',
-    thisTab: 'esta pestaña',
-    you: 'tú',
     save: 'Guardar grabación',
     saved: 'Grabación de un clúster',
     earlier: 'Los cambios de antes de abrir esto aparecen sin su hora.',
@@ -245,7 +244,15 @@ export const es: VisualizerTexts = {
     obeyed:
       'Esta es una lista de práctica: ábrela en varias pestañas, y lo que hagas aquí les ocurrirá. Para que una pestaña se caiga, ciérrala.',
   },
-  roles: { follower: 'Seguidor', candidate: 'Candidato', leader: 'Líder', learner: 'Aprendiz', gone: 'Ausente', paused: 'En pausa' },
+  roles: {
+    follower: 'Seguidor',
+    candidate: 'Candidato',
+    leader: 'Líder',
+    learner: 'Aprendiz',
+    gone: 'Ausente',
+    paused: 'En pausa',
+    unknown: 'Desconocido',
+  },
   standing: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `prevoto, mandato ${term}`,
@@ -269,7 +276,7 @@ export const es: VisualizerTexts = {
       const what = text === '' ? ENTRY[kind] : `«${text}»`
       return `Entrada ${index}, mandato ${term}${what === '' ? '' : `: ${what}`}. En ${stored} de ${of} registros, ${isCommitted ? 'comprometida' : 'aquí aún no comprometida'}`
     },
-    side: (there, of, can) => `${there} de ${of} ${can ? 'pueden comprometer' : 'no pueden comprometer'}`,
+    side: (there, of, can) => `${there} de ${of} ${can ? 'pueden comprometer' : 'no pueden'}`,
   },
   table: {
     name: 'Nombre',

@@ -186,7 +186,7 @@ const says: NarrationTexts = {
     laterTerm: (old) =>
       `${old} a entendu parler d’un mandat plus récent et n’est plus leader. Son journal doit correspondre à celui du nouveau leader.`,
     rolledBack: (text) => `« ${text} » a été annulé, comme seules le sont les entrées non validées. L’onglet où c’était écrit l’a renvoyé.`,
-    leadsStill: (old) => `Le réseau est de nouveau entier avant que quelqu’un d’autre ait pu devenir leader : c’est toujours ${old}.`,
+    leadsStill: (old) => `Le réseau a été réparé avant que quelqu’un d’autre ait pu devenir leader : c’est toujours ${old}.`,
     same: 'Tous suivent de nouveau un seul leader, et tous les journaux sont identiques.',
     onEveryList: (edits) => `${edits === 2 ? 'Les deux' : 'Tous'} sont sur chaque liste, une fois et dans le même ordre.`,
   },
@@ -235,10 +235,8 @@ export const fr: VisualizerTexts = {
     close: 'Fermer le cluster',
     election: 'Dernière élection',
     beside: 'À côté de la liste',
-    thisTab: 'cet onglet',
-    you: 'vous',
-    save: 'Enregistrer le film',
-    saved: 'Film d’un cluster',
+    save: 'Exporter l’enregistrement',
+    saved: 'Enregistrement d’un cluster',
     earlier: 'Les modifications faites avant l’ouverture de ce panneau apparaissent sans leur heure.',
     notHere: 'Les outils ne fonctionnent que dans l’entraînement, pour ne pas perturber une vraie liste.',
     practice: 'Ouvrir l’entraînement',
@@ -247,7 +245,15 @@ export const fr: VisualizerTexts = {
     obeyed:
       'C’est une liste d’entraînement : ouvrez-la dans plusieurs onglets, et ce que vous faites ici leur arrive. Pour faire planter un onglet, fermez-le.',
   },
-  roles: { follower: 'Suiveur', candidate: 'Candidat', leader: 'Leader', learner: 'Apprenti', gone: 'Absent', paused: 'En pause' },
+  roles: {
+    follower: 'Suiveur',
+    candidate: 'Candidat',
+    leader: 'Leader',
+    learner: 'Apprenti',
+    gone: 'Absent',
+    paused: 'En pause',
+    unknown: 'Inconnu',
+  },
   standing: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `prévote, mandat ${term}`,
@@ -271,7 +277,7 @@ export const fr: VisualizerTexts = {
       const what = text === '' ? ENTRY[kind] : `« ${text} »`
       return `Entrée ${index}, mandat ${term}${what === '' ? '' : ` : ${what}`}. Dans ${stored} journaux sur ${all}, ${isCommitted ? 'validée' : 'pas encore validée ici'}`
     },
-    side: (there, all, can) => `${there} sur ${all} ${can ? 'peuvent valider' : 'ne peuvent pas valider'}`,
+    side: (there, all, can) => `${there} sur ${all} ${can ? 'peuvent valider' : 'ne peuvent pas'}`,
   },
   table: {
     name: 'Nom',
@@ -342,11 +348,11 @@ export const fr: VisualizerTexts = {
     aboutOurs: 'Un nœud demande d’abord s’il pourrait gagner, et attend moins s’il apprend que le leader n’est plus là.',
   },
   files: {
-    save: 'Enregistrer le film',
-    open: 'Ouvrir un film…',
-    saved: 'Film de l’entraînement',
-    recording: 'Film',
+    save: 'Exporter l’enregistrement',
+    open: 'Ouvrir un enregistrement…',
+    saved: 'Enregistrement de l’entraînement',
+    recording: 'Enregistrement',
     back: 'Retour à l’entraînement',
-    about: (n, time) => `Un film de ${n} nœuds, long de ${time}. Avancez pas à pas, ou faites glisser la chronologie.`,
+    about: (n, time) => `Un enregistrement de ${n} nœuds, long de ${time}. Avancez pas à pas, ou faites glisser la chronologie.`,
   },
 }

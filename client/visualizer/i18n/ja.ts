@@ -149,7 +149,7 @@ const says: NarrationTexts = {
   },
   leaderGone: {
     stop: (who) => `ほかのノードにハートビートが届いている間、${who}がリーダーです。止めてください。`,
-    farewell: (who) => `${who}は別れを告げ、次のリーダーを指名しました。そのノードはタイマーを待つ必要がありません。`,
+    farewell: (who) => `${who}は離脱する前に、次のリーダーを指名しました。そのノードはタイマーを待つ必要がありません。`,
     silence: 'ハートビートが届かないので、タイマーは計り直されません。そのうち1つが切れます。',
     asks: (who, term) => `${who}が投票を求めます。任期${term}です。いないノードも数えるので、必要なのは変わらず5票のうち3票です。`,
     bringBack: (who, term, old) => `${who}が任期${term}のリーダーです。${old}を戻してください。`,
@@ -162,7 +162,8 @@ const says: NarrationTexts = {
     nobody: '2票ずつで、この任期にはもう票がありません。誰も勝てないので、ランダムに決まる新しいタイムアウトを待ちます。',
     notSplit: (who, term) =>
       `${who}がすぐに任期${term}を獲得しました。今回は票が割れませんでした。シナリオ名を押すと、最初からやり直せます。`,
-    won: (who, term) => `今回は${who}が先で、任期${term}のリーダーになりました。長引くことが少ないように、タイムアウトはランダムに決まります。`,
+    won: (who, term) =>
+      `今回は${who}が先で、任期${term}のリーダーになりました。長引くことが少ないように、タイムアウトはランダムに決まります。`,
   },
   cutInTwo: {
     cut: 'ネットワークを分断してください。リーダーとフォロワー1つをこちらに、3つをあちらに。',
@@ -221,8 +222,6 @@ export const ja: VisualizerTexts = {
     close: 'クラスターを閉じる',
     election: '直近の選挙',
     beside: 'リストの横に表示',
-    thisTab: 'このタブ',
-    you: 'あなた',
     save: '記録を保存',
     saved: 'クラスターの記録',
     earlier: 'ここを開く前の編集には時刻がありません。',
@@ -233,7 +232,15 @@ export const ja: VisualizerTexts = {
     obeyed:
       'これは練習用のリストです。複数のタブで開くと、ここでの操作がそのタブに起こります。タブをクラッシュさせるには、閉じてください。',
   },
-  roles: { follower: 'フォロワー', candidate: '候補者', leader: 'リーダー', learner: 'ラーナー', gone: '不在', paused: '一時停止' },
+  roles: {
+    follower: 'フォロワー',
+    candidate: '候補者',
+    leader: 'リーダー',
+    learner: 'ラーナー',
+    gone: '不在',
+    paused: '一時停止',
+    unknown: '不明',
+  },
   standing: {
     after: (role, more) => `${role}、${more}`,
     asks: (term) => `任期${term}の事前投票`,

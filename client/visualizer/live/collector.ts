@@ -6,6 +6,7 @@ import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { encodeWatch } from '../../../shared/wire/trace-frames.ts'
+import { hasMet, membersIn } from '../../../shared/list-client/queries.ts'
 import { MergedTimeline } from './merged-timeline.ts'
 import { LegacyReports } from './legacy-reports.ts'
 
@@ -20,6 +21,13 @@ const RENEW_MS: Millis = 2_000
 const GONE_AFTER_MS: Millis = 400
 /** Time after a tab is lost by which its peers have reported its last messages. */
 const FINAL_AFTER_MS: Millis = 2_000
+
+/** What the page knows about the room, beyond its host. */
+export interface WatchedRoom {
+  readonly participantOf: (node: NodeId) => Participant
+  /** True if the room has tabs that were not connected yet. */
+  readonly awaitsTabs: () => boolean
+}
 
 export class TraceCollector {
   readonly timeline: MergedTimeline
@@ -37,12 +45,12 @@ export class TraceCollector {
   #isIdle = false
 
   /** `changed` is called when the timeline has grown or was replaced. */
-  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (timeline: MergedTimeline) => void) {
+  constructor(host: Host, clock: Clock, room: WatchedRoom, changed: (timeline: MergedTimeline) => void) {
     this.#host = host
     this.#clock = clock
     this.#changed = changed
     this.#openedAt = clock.now()
-    this.timeline = new MergedTimeline(participantOf)
+    this.timeline = new MergedTimeline(room.participantOf, (node) => room.awaitsTabs() && isUnmetMember(host, node))
     this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
     host.resting.use()
@@ -116,4 +124,11 @@ export class TraceCollector {
       if (!connected.has(tab) && now - at >= GONE_AFTER_MS) this.timeline.markLost(tab, at, isFinal)
     }
   }
+}
+
+/** Without a copy of the list, this tab knows no members, so any node may be one. */
+function isUnmetMember(host: Host, node: NodeId): boolean {
+  if (hasMet({ host }, node)) return false
+  const members = membersIn({ host })
+  return members.length === 0 || members.some((member) => member.node === node)
 }

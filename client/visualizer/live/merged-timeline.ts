@@ -60,6 +60,9 @@ interface Reporter {
 
 export class MergedTimeline {
   readonly #participantOf: (node: NodeId) => Participant
+  readonly #isUnknown: (node: NodeId) => boolean
+  /** The nodes that the current timeline shows as unknown. */
+  #unknown: ReadonlySet<NodeId> = new Set()
   readonly #reporters = new Map<TabId, Reporter>()
   /** When each tab was first connected while the panel was open. */
   readonly #firstConnectedAt = new Map<TabId, Millis>()
@@ -78,7 +81,9 @@ export class MergedTimeline {
   #present: Present = { there: new Set(), awaited: new Set() }
   #until: Millis = 0
 
-  constructor(participantOf: (node: NodeId) => Participant) {
+  /** `isUnknown`: the node may be running in a tab that was not connected yet, so its silence means nothing. */
+  constructor(participantOf: (node: NodeId) => Participant, isUnknown: (node: NodeId) => boolean) {
+    this.#isUnknown = isUnknown
     this.#participantOf = participantOf
   }
 
@@ -144,6 +149,7 @@ export class MergedTimeline {
     // A node that left or is no longer awaited may now be inferred to be gone, so rebuild.
     if ([...before.there].some((node) => !there.has(node)) || [...before.awaited].some((node) => !awaited.has(node)))
       this.#needsRebuild = true
+    if ([...this.#participants.keys()].some((node) => this.#isUnknown(node) !== this.#unknown.has(node))) this.#needsRebuild = true
     this.#present = { there, awaited }
   }
 
@@ -242,15 +248,17 @@ export class MergedTimeline {
     this.#needsRebuild = false
     const told = this.#pasts.map(({ tab, events }) => ({ tab, events, ahead: this.#aheadOf(tab) }))
     const live = this.#live.map((heard) => this.#timed(heard)).toSorted((a, b) => a.at - b.at)
-    const past = electionsOf(told, live, this.#present)
+    const past = electionsOf(told, live, this.#present, this.#isUnknown)
     const known = new Set(past.map((event) => ('node' in event ? event.node : null)))
     // A node that has been gone since an earlier election must not reappear as an inferred silent node.
     const { there } = this.#present
-    const away = inferSilentNodes(live, new Set([...nodesIn(live), ...there]), { later: there, awaited: there }).filter(
+    const evidence = { later: there, awaited: there, isUnknown: this.#isUnknown }
+    const away = inferSilentNodes(live, new Set([...nodesIn(live), ...there]), evidence).filter(
       (event) => event.is !== 'turn' || there.has(event.node) || !known.has(event.node),
     )
     const events = inCausalOrder([...past, ...away, ...live].toSorted((a, b) => a.at - b.at))
     for (const event of events) if ('node' in event) this.#participants.set(event.node, this.#participantOf(event.node))
+    this.#unknown = new Set([...this.#participants.keys()].filter(this.#isUnknown))
     // Sorted, so that the nodes have the same positions in every tab's panel.
     const crew = [...this.#participants.values()].toSorted(
       (one, other) => NAME_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),

@@ -27,7 +27,12 @@ export interface Present {
  * The events of past elections on the local clock. Nodes that sent no report are inferred from the messages that others received. `later`:
  * the live events. They overlap an election that a tab reports after it reconnected or connected late.
  */
-export function electionsOf(reports: readonly TabEvents[], later: readonly Event[], { there, awaited }: Present): readonly Event[] {
+export function electionsOf(
+  reports: readonly TabEvents[],
+  later: readonly Event[],
+  { there, awaited }: Present,
+  isUnknown: (node: NodeId) => boolean,
+): readonly Event[] {
   const spans = reports.map((one) => ({ one, from: edge(one, Math.min), to: edge(one, Math.max) })).toSorted((a, b) => a.from - b.from)
   const elections: TabEvents[][] = []
   let end = -Infinity
@@ -46,7 +51,7 @@ export function electionsOf(reports: readonly TabEvents[], later: readonly Event
     .map(aligned)
     .toReversed()
     .flatMap((events) => {
-      const inferred = [...inferAdoptedLeader(events), ...inferSilentNodes(events, nodesIn(events), { later: heard, awaited })]
+      const inferred = [...inferAdoptedLeader(events), ...inferSilentNodes(events, nodesIn(events), { later: heard, awaited, isUnknown })]
       // Steps report only what changed, so an inferred state would stay in place of the one that a node has already reported live.
       const begins = events.reduce((first, { at }) => Math.min(first, at), Infinity)
       const live = new Set(later.flatMap((event) => (event.is === 'turn' && event.at <= begins ? [event.node] : [])))

@@ -15,13 +15,15 @@ interface LaterEvidence {
   readonly later: ReadonlySet<NodeId>
   /** Nodes whose tabs may still report this period, so their silence does not mean that they are gone. */
   readonly awaited: ReadonlySet<NodeId>
+  /** True for a node whose tab may be in the room, but was not connected yet. */
+  readonly isUnknown: (node: NodeId) => boolean
 }
 
 /** Synthesizes events for those `nodes` that have no step of their own in `events`. */
 export function inferSilentNodes(
   events: readonly Event[],
   nodes: ReadonlySet<NodeId>,
-  { later, awaited }: LaterEvidence,
+  { later, awaited, isUnknown }: LaterEvidence,
 ): readonly Event[] {
   const steps = events.filter((event) => event.is === 'turn')
   if (steps.length === 0) return []
@@ -29,9 +31,11 @@ export function inferSilentNodes(
   const begins = steps.reduce((first, { at }) => Math.min(first, at), Infinity)
   return [...nodes]
     .filter((node) => !seen.has(node))
-    .flatMap((node) => {
-      const isLeft = receivedFrom(node, steps).some(isFarewell) || (!awaited.has(node) && (!later.has(node) || wasReplaced(node, steps)))
+    .flatMap((node): readonly Event[] => {
+      const saidFarewell = receivedFrom(node, steps).some(isFarewell)
+      const isLeft = saidFarewell || (!awaited.has(node) && (!later.has(node) || wasReplaced(node, steps)))
       const begun = { is: 'turn', at: begins, node, heard: [], said: [], now: inferView(node, steps, awaited.has(node)) } as const
+      if (isUnknown(node) && !saidFarewell) return [begun, { is: 'unknown', at: begins, node }]
       return isLeft ? [begun, endOf(node, begins, steps)] : [begun]
     })
 }

@@ -1,11 +1,11 @@
 /** A visualizer `Source` for the tabs of an open list: live events and past elections. */
 import type { Clock } from '../../../shared/host/ports.ts'
 import type { Host } from '../../../shared/host/host.ts'
-import type { Millis, NodeId } from '../../../shared/raft/types.ts'
+import type { Millis } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { Sentence } from '../playback/narrator.ts'
-import type { UserAction, Participant } from '../../../shared/trace/types.ts'
-import { TraceCollector } from './collector.ts'
+import type { UserAction } from '../../../shared/trace/types.ts'
+import { TraceCollector, type WatchedRoom } from './collector.ts'
 import type { Source, PlaybackStop } from '../source.ts'
 import { RecordingTranscript } from '../transcript.ts'
 
@@ -17,8 +17,8 @@ export class LiveSource implements Source {
   #isConstructed = false
 
   /** `changed` is called when the timeline has grown. `isRebuilt`: an earlier part changed too, so the timeline is a new object. */
-  constructor(host: Host, clock: Clock, participantOf: (node: NodeId) => Participant, changed: (isRebuilt: boolean) => void) {
-    this.#collector = new TraceCollector(host, clock, participantOf, ({ timeline, until }) => {
+  constructor(host: Host, clock: Clock, room: WatchedRoom, changed: (isRebuilt: boolean) => void) {
+    this.#collector = new TraceCollector(host, clock, room, ({ timeline, until }) => {
       const isRebuilt = this.#timeline !== timeline
       if (isRebuilt) {
         this.#timeline = timeline

@@ -17,7 +17,8 @@ export function frameAfter(frame: ClusterFrame, event: Event): ClusterFrame {
       return { ...frame, at, edits: [...frame.edits, { id, text, askedOf, agreed: false }].slice(-EDITS_MAX) }
     }
     case 'gone':
-      return { ...frame, at, nodes: withState(frame, event.node, 'gone') }
+    case 'unknown':
+      return { ...frame, at, nodes: withState(frame, event.node, event.is) }
     case 'deed':
       return afterAction({ ...frame, at }, event.deed)
   }

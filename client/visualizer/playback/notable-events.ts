@@ -69,6 +69,8 @@ export class NotableEvents {
       }
       case 'asked':
         return [this.#submitted(event.node, event.text)]
+      case 'unknown':
+        return []
       case 'gone': {
         const wasThere = before.nodes.some(({ id, state }) => id === event.node && state !== 'gone')
         return wasThere && this.#stoppedNode !== event.node ? [factFor('deed', event.node, this.#texts.turns.isGone)] : []
@@ -241,8 +243,8 @@ export class NotableEvents {
     const beats = turn.said.filter(({ type, entries }) => type === 'AppendEntries' && entries === 0)
     if (was.role !== 'leader' || beats.length < 2 || turn.now.commitIndex !== undefined) return []
     const voters = nodes.filter(({ id }) => is.voters.includes(id))
-    const unreachable = voters.filter(({ id, state }) => state !== 'up' || isCut(faults, is.id, id))
-    const later = voters.filter((node) => node.term > is.term && !unreachable.includes(node))
+    const unreachable = voters.filter(({ id, state }) => state === 'gone' || state === 'paused' || isCut(faults, is.id, id))
+    const later = voters.filter((node) => node.state === 'up' && node.term > is.term && !unreachable.includes(node))
     const all = (some: readonly DrawnNode[]): string => this.#texts.list(some.map(({ id }) => this.#names(id)))
     const say: Fact['say'] = (who) => this.#texts.turns.heartbeats(who, all(unreachable), all(later))
     return [{ ...factFor('heartbeat', is.id, say), together: `${is.id} beats` }]

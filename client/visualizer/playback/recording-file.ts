@@ -134,12 +134,16 @@ const EVENT = v.variant('is', [
   }),
   v.strictObject({ at: time, is: v.literal('asked'), node: id, edit: id, text: itemText }),
   v.strictObject({ at: time, is: v.literal('gone'), node: id }),
+  v.strictObject({ at: time, is: v.literal('unknown'), node: id }),
   v.strictObject({ at: time, is: v.literal('deed'), deed: USER_ACTION }),
 ])
 
 const FRAME = v.strictObject({
   at: time,
-  nodes: listOf(v.strictObject({ ...NODE_VIEW.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone']) }), NODES_MAX),
+  nodes: listOf(
+    v.strictObject({ ...NODE_VIEW.entries, id, timerSince: time, state: v.picklist(['up', 'paused', 'gone', 'unknown']) }),
+    NODES_MAX,
+  ),
   flights: listOf(v.strictObject({ ...MESSAGE_SUMMARY.entries, left: time, arrives: v.nullable(time) }), EVENTS_MAX),
   edits: listOf(v.strictObject({ id, text: itemText, askedOf: id, agreed: v.boolean() }), EVENTS_MAX),
   faults: listOf(USER_ACTION, EVENTS_MAX),

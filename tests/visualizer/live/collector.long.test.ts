@@ -5,15 +5,14 @@ import { RecordingTranscript } from '../../../client/visualizer/transcript.ts'
 import type { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import { nodeViewOf } from '../../../shared/trace/node-view.ts'
 import { narrateAll } from '../../support/narrate.ts'
-import type { Event, Participant } from '../../../shared/trace/types.ts'
+import type { Event } from '../../../shared/trace/types.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { decodeSeen, encodeSeen } from '../../../shared/wire/trace-frames.ts'
+import { SETTLED_ROOM } from '../fixture.ts'
 import { SimTabs } from './fixture.ts'
 
-const participantOf = (node: string): Participant => ({ node, person: node, name: node })
-
 function openPanel(page: SimPage): TraceCollector {
-  return new TraceCollector(page.client!.host, page.clock, participantOf, () => {})
+  return new TraceCollector(page.client!.host, page.clock, SETTLED_ROOM, () => {})
 }
 
 function narrated({ timeline }: TraceCollector): readonly string[] {
@@ -135,7 +134,7 @@ function readAlong(
 ): { readonly real: TraceCollector; readonly sentences: () => readonly string[] } {
   let timeline: RecordingTimeline | null = null
   let story: RecordingTranscript | null = null
-  const collector = new TraceCollector(page.client!.host, page.clock, participantOf, (now) => {
+  const collector = new TraceCollector(page.client!.host, page.clock, SETTLED_ROOM, (now) => {
     if (now.timeline !== timeline) [timeline, story] = [now.timeline, new RecordingTranscript(now.timeline, null)]
     story!.read()
     changed?.(now.timeline, textsOf(story!))

@@ -6,6 +6,7 @@ import { encodeHello } from '../../../shared/wire/hello.ts'
 import { encodeSeen } from '../../../shared/wire/trace-frames.ts'
 import { encodeReport } from '../../../shared/wire/report.ts'
 import { CLUSTER, first, HostFixture } from '../../host/fixture.ts'
+import { SETTLED_ROOM } from '../fixture.ts'
 
 test('a tab of an older build gets no watch request, and is drawn from its status report', async () => {
   const fixture = new HostFixture('n1')
@@ -22,12 +23,7 @@ test('a tab of an older build gets no watch request, and is drawn from its statu
   fixture.connect('t3', CLUSTER, first('n3'))
   const report = { node: 'n2', role: 'leader', term: 7, leader: 'n2', logLength: 40, commitIndex: 39 } as const
   fixture.listener.message('t2', encodeReport({ cluster: CLUSTER, nodes: [report] }))
-  const collector = new TraceCollector(
-    fixture.host,
-    fixture.clock,
-    (node) => ({ node, person: node, name: node }),
-    () => {},
-  )
+  const collector = new TraceCollector(fixture.host, fixture.clock, SETTLED_ROOM, () => {})
   await fixture.pass(1_000)
   expect(fixture.sent.filter((frame) => frameKind(frame) === 'watch')).toHaveLength(1)
   const { timeline } = collector.timeline
@@ -45,12 +41,7 @@ test('a tab that briefly disconnects gets a new watch request, and its reports a
     fixture.listener.message('t2', encodeSeen({ cluster: CLUSTER, of: 'now', until, events: [event] }))
   }
   fixture.connect('t2', CLUSTER, first('n2'))
-  const collector = new TraceCollector(
-    fixture.host,
-    fixture.clock,
-    (node) => ({ node, person: node, name: node }),
-    () => {},
-  )
+  const collector = new TraceCollector(fixture.host, fixture.clock, SETTLED_ROOM, () => {})
   const drawn = async () => {
     await fixture.pass(600)
     const { timeline } = collector.timeline

@@ -15,8 +15,8 @@ test('a node without a report of a past election is inferred to be gone, unless 
   const { id: _, state: _state, timerSince: _since, ...view } = drawn('ana', { voters: ['ana', 'ben'] })
   const reports = [{ tab: 'a', ahead: 0, events: [step('ana', 0, view), step('ana', 5, {}, ['ben'])] }]
   const goneIn = (events: readonly Event[]): readonly Event[] => events.filter((event) => event.is === 'gone')
-  expect(goneIn(electionsOf(reports, [], NONE_PRESENT))).toMatchObject([{ node: 'ben' }])
-  expect(goneIn(electionsOf(reports, [step('ben', 900, view)], NONE_PRESENT))).toEqual([])
+  expect(goneIn(electionsOf(reports, [], NONE_PRESENT, () => false))).toMatchObject([{ node: 'ben' }])
+  expect(goneIn(electionsOf(reports, [step('ben', 900, view)], NONE_PRESENT, () => false))).toEqual([])
 })
 
 test('the clock offsets of a past election are estimated from its own messages, despite later drift', () => {
@@ -32,6 +32,8 @@ test('the clock offsets of a past election are estimated from its own messages, 
     { tab: 'b', ahead: 700, events: ben },
     { tab: 'a', ahead: 0, events: ana },
   ]
-  const times = electionsOf(reports, [], NONE_PRESENT).flatMap((event) => (event.is === 'turn' && event.heard.length > 0 ? [event.at] : []))
+  const times = electionsOf(reports, [], NONE_PRESENT, () => false).flatMap((event) =>
+    event.is === 'turn' && event.heard.length > 0 ? [event.at] : [],
+  )
   expect(times.toSorted((a, b) => a - b)).toEqual([102, 104])
 })

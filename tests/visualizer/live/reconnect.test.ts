@@ -4,6 +4,7 @@ import { TraceCollector } from '../../../client/visualizer/live/collector.ts'
 import type { Event, NodeView } from '../../../shared/trace/types.ts'
 import { encodeSeen } from '../../../shared/wire/trace-frames.ts'
 import { CLUSTER, first, HostFixture } from '../../host/fixture.ts'
+import { SETTLED_ROOM } from '../fixture.ts'
 
 const FOLLOWER: NodeView = {
   role: 'follower',
@@ -22,8 +23,7 @@ async function openPanel() {
   const fixture = new HostFixture('n1')
   fixture.connect('t2', CLUSTER, first('n2'))
   fixture.connect('t3', CLUSTER, first('n3'))
-  const participantOf = (node: string) => ({ node, person: node, name: node })
-  const collector = new TraceCollector(fixture.host, fixture.clock, participantOf, () => {})
+  const collector = new TraceCollector(fixture.host, fixture.clock, SETTLED_ROOM, () => {})
   const step = (node: string, now: Partial<NodeView>): Event => ({ is: 'turn', at: fixture.clock.now(), node, heard: [], said: [], now })
   const report = (tab: string, of: 'now' | 'past', ...events: readonly Event[]): void =>
     fixture.listener.message(tab, encodeSeen({ cluster: CLUSTER, of, until: events.at(-1)!.at, events }))
