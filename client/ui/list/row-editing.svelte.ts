@@ -174,8 +174,8 @@ export abstract class RowEditing {
     this.editing = null
     // The row's own text stays in it, even if another item has the same.
     const own = items.slice(0, 1).filter(({ text }) => duplicateKey(text) === duplicateKey(editing.text))
-    const others = new Duplicates().of(this.order.latest.filter(({ id }) => id !== editing.id))
-    const plan = others.plan(items.slice(own.length), false)
+    const remains = ({ id, text }: Item): boolean => id !== editing.id || own.some((line) => duplicateKey(line.text) === duplicateKey(text))
+    const plan = new Duplicates().of(this.order.latest.filter(remains)).plan(items.slice(own.length), false)
     const lines = [...own, ...plan.items]
     this.order.expectOwn()
     this.dispatch(
