@@ -75,7 +75,6 @@ export const ar: Texts = {
     add: 'إضافة',
     addAnItem: 'إضافة عنصر',
     addAnItemHere: 'إضافة عنصر هنا',
-    whatDoWeNeed: 'ماذا نحتاج؟',
     nothingYet: 'لا توجد عناصر بعد',
     allDone: 'تم كل شيء',
     notYetAgreed: 'لم يُؤكَّد بعد',

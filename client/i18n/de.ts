@@ -57,7 +57,6 @@ export const de: Texts = {
     add: 'Hinzufügen',
     addAnItem: 'Eintrag hinzufügen',
     addAnItemHere: 'Hier einen Eintrag hinzufügen',
-    whatDoWeNeed: 'Was brauchen wir?',
     nothingYet: 'Noch keine Einträge',
     allDone: 'Alles erledigt',
     notYetAgreed: 'noch nicht bestätigt',

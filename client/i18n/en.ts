@@ -58,7 +58,6 @@ export const en = {
     add: 'Add',
     addAnItem: 'Add an item',
     addAnItemHere: 'Add an item here',
-    whatDoWeNeed: 'What do we need?',
     nothingYet: 'No items yet',
     allDone: 'All done',
     notYetAgreed: 'not yet agreed',

@@ -54,7 +54,6 @@ export const es: Texts = {
     add: 'Añadir',
     addAnItem: 'Añadir un elemento',
     addAnItemHere: 'Añadir un elemento aquí',
-    whatDoWeNeed: '¿Qué necesitamos?',
     nothingYet: 'Aún no hay elementos',
     allDone: 'Todo hecho',
     notYetAgreed: 'sin confirmar',

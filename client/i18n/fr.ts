@@ -55,7 +55,6 @@ export const fr: Texts = {
     add: 'Ajouter',
     addAnItem: 'Ajouter un élément',
     addAnItemHere: 'Ajouter un élément ici',
-    whatDoWeNeed: 'De quoi avons-nous besoin ?',
     nothingYet: 'Aucun élément',
     allDone: 'Tout est fait',
     notYetAgreed: 'pas encore confirmé',

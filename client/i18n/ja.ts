@@ -47,7 +47,6 @@ export const ja: Texts = {
     add: '追加',
     addAnItem: '項目を追加',
     addAnItemHere: 'ここに項目を追加',
-    whatDoWeNeed: '何が必要ですか？',
     nothingYet: 'まだ項目がありません',
     allDone: 'すべて完了',
     notYetAgreed: '未確定',

@@ -27,7 +27,6 @@
 
   const { drafts } = untrack(() => controls)
   let text = $derived(drafts.box)
-  let placeholder = $derived(empty ? GENERAL.whatDoWeNeed : GENERAL.addAnItem)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
   let duplicate = $derived(text.trim() === '' ? null : controls.duplicates.find(text))
   let field = $state<HTMLTextAreaElement | null>(null)
@@ -97,12 +96,12 @@
     ><Icon name="plus" /></button
   >
   <span class="field autosize">
-    <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? placeholder : text}{'\u200b'}</span>
+    <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? GENERAL.addAnItem : text}{'\u200b'}</span>
     <textarea
       rows="1"
       dir="auto"
       aria-label={GENERAL.addAnItem}
-      {placeholder}
+      placeholder={GENERAL.addAnItem}
       enterkeyhint="enter"
       autocapitalize="sentences"
       autocomplete="off"
