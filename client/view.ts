@@ -325,6 +325,8 @@ export type Action =
   /** Deletes the stored copy and gets a fresh one from the others. */
   | { readonly do: 'fresh-copy' }
   | { readonly do: 'reload' }
+  /** Goes to the sign-in page of a proxy. `inNewTab`: this page must stay open, because its edits are not stored. */
+  | { readonly do: 'sign-in'; readonly inNewTab: boolean }
   /** Sets the name that others see. If it is empty, the user is called by their flag again. */
   | { readonly do: 'call-me'; readonly name: string }
 

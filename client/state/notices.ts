@@ -3,7 +3,7 @@ import { canOthersAgree, connectedTabsOf, isBehind, type ListClientApi } from '.
 import type { Phase } from '../../shared/supervisor/options.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
-import type { AccessProblem } from '../network/server-access.ts'
+import type { AccessProblem } from '../tab/server-access.ts'
 import type { ClusterView, Notice, PracticeGuideStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
 

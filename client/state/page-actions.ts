@@ -3,7 +3,7 @@ import type { Action } from '../view.ts'
 
 export type PageAction = Extract<
   Action,
-  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'fresh-copy' | 'call-me' }
+  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'sign-in' | 'fresh-copy' | 'call-me' }
 >
 
 const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
@@ -13,6 +13,7 @@ const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'forget',
   'panel',
   'reload',
+  'sign-in',
   'fresh-copy',
   'call-me',
 ])

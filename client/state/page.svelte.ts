@@ -1,7 +1,8 @@
 /** The page's reactive state: the screen that the URL selects, updated at most once per animation frame. */
 import { formatLink, parseFragment, type ShareLink, type LinkPage } from '../../shared/wire/share-link.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
-import { newAddress } from '../network/moved-site.ts'
+import { newAddress } from '../tab/moved-site.ts'
+import { goToSignIn } from '../tab/sign-in.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { FlotillaEvent, Listeners } from '../tab/console.ts'
 import type { OpenList } from '../tab/open-list.ts'
@@ -128,6 +129,8 @@ export class Page {
         return this.#setPanel(!action.open ? 'list' : action.whole === true ? 'lab' : 'cluster')
       case 'reload':
         return location.reload()
+      case 'sign-in':
+        return goToSignIn(action.inNewTab)
       case 'fresh-copy':
         return this.#run(this.#freshCopy())
       case 'call-me':

@@ -2,7 +2,7 @@
 import { supportsWebRtc, type LazyMesh } from '../network/lazy-mesh.ts'
 import { loadAndOpenMesh } from '../network/load-mesh.ts'
 import { IceDiagnostics, type IceProblem } from '../network/ice-diagnostics.ts'
-import { ServerAccess } from '../network/server-access.ts'
+import { ServerAccess } from './server-access.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
 import type { PeerPath } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'

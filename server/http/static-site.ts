@@ -160,7 +160,7 @@ function filesUnder(folder: string): readonly string[] {
     .map((entry) => join(entry.parentPath, entry.name))
 }
 
-/** Inserts the settings as `<meta>` tags, which the modules in `client/network` and `client/state/notices.ts` read. */
+/** Inserts the settings as `<meta>` tags, which the page reads. */
 function injectSettings(page: Buffer, settings: PageSettings): Buffer {
   const metas = Object.entries(settings).flatMap(([name, content]) =>
     // In a normalised address, `&` is the only character that HTML treats specially.

@@ -1,7 +1,7 @@
 /** Which answers of a proxy count as a request to sign in or as a move. */
 import { afterEach, expect, test, vi } from 'vitest'
-import { announcedAddress } from '../../client/network/moved-site.ts'
-import { checkAccess } from '../../client/network/server-access.ts'
+import { announcedAddress } from '../../client/tab/moved-site.ts'
+import { checkAccess } from '../../client/tab/server-access.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

@@ -1,7 +1,6 @@
 /** Handlers for the buttons of notices. */
 import type { Controls } from './controls.svelte.ts'
 import type { NoticeAction, ShownNotice } from './notices.ts'
-import { goToSignIn } from '../../tab/sign-in.ts'
 import type { Action } from '../../view.ts'
 
 /** `onaction` receives the actions that are not edits of the list. */
@@ -12,7 +11,7 @@ export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, contr
     if (act === 'look') showFirstConflict(controls)
   } else if (act === 'who' || act === 'look') onaction({ do: 'panel', open: true })
   else if (act === 'another-tab') open(location.href.replace(/\/\w+$/, ''), '_blank', 'noopener')
-  else if (notice.is === 'sign-in') goToSignIn(notice.unstored === true)
+  else if (notice.is === 'sign-in') onaction({ do: 'sign-in', inNewTab: notice.unstored === true })
   else if (act === 'take-along') location.assign('./')
   // A new tab, because this one may hold edits that are not stored.
   else if (notice.is === 'moved' && act === 'new-address') open(notice.to + location.hash, '_blank', 'noopener')
