@@ -322,6 +322,8 @@ export const de: Texts = {
   },
 
   serverCopy: {
+    waits: 'wartet auf den Server',
+    editsWait: (edits) => `${edits} ${edits === 1 ? 'wartet' : 'warten'} auf den Server`,
     unlessKept: 'Der Server kann sie nur lesen, wenn jemand sie dort speichern lässt.',
     wasKept: 'Sie lag schon auf einem Server. Wer ihn betreibt, kennt vielleicht den Link.',
     isKept: 'auf dem Server gespeichert',

@@ -344,6 +344,8 @@ export const en = {
 
   /** The server's copy of a list, in Share, in Forget and on the front page. */
   serverCopy: {
+    waits: 'waits for the server',
+    editsWait: (edits: number) => `${edits} ${edits === 1 ? 'waits' : 'wait'} for the server`,
     unlessKept: 'The server cannot read it unless somebody chooses to keep it there.',
     wasKept: 'A server has kept it before, so whoever runs that server may know the link.',
     isKept: 'kept on the server',

@@ -319,6 +319,8 @@ export const es: Texts = {
   },
 
   serverCopy: {
+    waits: 'espera al servidor',
+    editsWait: (edits) => `${edits} ${edits === 1 ? 'espera' : 'esperan'} al servidor`,
     unlessKept: 'El servidor no puede leerla, salvo que alguien decida guardarla allí.',
     wasKept: 'Ya estuvo guardada en un servidor, así que quien lo administra puede conocer el enlace.',
     isKept: 'guardada en el servidor',

@@ -321,6 +321,8 @@ export const fr: Texts = {
   },
 
   serverCopy: {
+    waits: 'attend le serveur',
+    editsWait: (edits) => `${edits} ${edits === 1 ? 'attend' : 'attendent'} le serveur`,
     unlessKept: 'Le serveur ne peut la lire que si quelqu’un choisit de l’y garder.',
     wasKept: 'Un serveur l’a déjà gardée : qui le gère connaît peut-être le lien.',
     isKept: 'gardée sur le serveur',

@@ -301,6 +301,8 @@ export const ja: Texts = {
   },
 
   serverCopy: {
+    waits: 'サーバー待ち',
+    editsWait: (edits) => `${edits}件がサーバー待ち`,
     unlessKept: '誰かがサーバーへの保存を選ばない限り、サーバーはリストを読めません。',
     wasKept: '以前サーバーに保存されていたため、その管理者がリンクを知っている可能性があります。',
     isKept: 'サーバーに保存中',

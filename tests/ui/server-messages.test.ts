@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { forgetWarning } from '../../client/ui/messages/forget.ts'
-import { newerChangesText } from '../../client/ui/messages/recovery.ts'
+import { newerChangesText, waitsFor } from '../../client/ui/messages/recovery.ts'
 import { whoCanRead } from '../../client/ui/messages/share.ts'
 import type { Person, ServerCopy } from '../../client/view.ts'
 
@@ -40,4 +40,8 @@ test("Forget says whether the server's copy stays, and warns when the last known
 test('the status line never asks the user to open the list at the same time as the server', () => {
   expect(newerChangesText([HOST])).toBe(serverCopy.notConnected)
   expect(newerChangesText([HOST, BEN])).toBe(newerChangesText([BEN]))
+})
+
+test('pending edits wait for "the server", not for its host name', () => {
+  expect([waitsFor([HOST]), waitsFor([HOST], 2)]).toEqual(['waits for the server', '2 wait for the server'])
 })

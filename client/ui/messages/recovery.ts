@@ -101,6 +101,8 @@ export function newerChangesText(away: readonly Person[], max = NAMES_MAX): stri
 
 /** "waits for Ben", "2 wait for Ben" */
 export function waitsFor(away: readonly Person[], edits?: number): string {
+  if (away.length > 0 && away.every(({ isServer }) => isServer === true))
+    return edits === undefined ? SERVER_COPY.waits : SERVER_COPY.editsWait(edits)
   const who = whomItWaitsFor(away)
   return edits === undefined ? MISSING.waits(who) : MISSING.editsWait(edits, who)
 }
