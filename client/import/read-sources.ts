@@ -28,7 +28,7 @@ const LONG_GAP = /(?<![ \r\n])[ \r\n]{2001}[ \r\n]*/g
 const ALWAYS_REPORTED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
 
 export function readPasted(text: string, target: ImportTarget): readonly (ImportSource | Refused)[] {
-  return parseAll([{ file: '', text }], target)
+  return parseOrRefuse([{ file: '', text }], target)
 }
 
 /** Why pasted text is too large to be parsed or shown, or null. */
@@ -47,7 +47,7 @@ export async function readFiles(
   const budget = new ByteBudget()
   const opened: (readonly (FileText | Refused)[])[] = []
   for (const file of files) opened.push(await open(file, budget, languages).catch(() => [{ file: file.name, why: 'failed' }] as const))
-  return parseAll(opened.flat(), target)
+  return parseOrRefuse(opened.flat(), target)
 }
 
 async function open(from: File, budget: ByteBudget, languages: readonly string[]): Promise<readonly (FileText | Refused)[]> {
@@ -68,6 +68,15 @@ async function open(from: File, budget: ByteBudget, languages: readonly string[]
   if (!decoded.ok) return [{ file, why: decoded.why }]
   budget.spend(from.size)
   return [{ file, folder: (from.webkitRelativePath || '').replace(/[^/]*$/, ''), text: decoded.text }]
+}
+
+/** Catches the exceptions of steps that work on all texts together, which no single file can be blamed for. */
+function parseOrRefuse(opened: readonly (FileText | Refused)[], target: ImportTarget): readonly (ImportSource | Refused)[] {
+  try {
+    return parseAll(opened, target)
+  } catch {
+    return [{ file: '', why: 'failed' }]
+  }
 }
 
 /** Counts the lines of all texts before any of them is parsed. */

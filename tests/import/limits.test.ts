@@ -2,9 +2,11 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { contentOf } from '../../client/import/parse.ts'
 import { readFiles, readPasted, type ImportTarget } from '../../client/import/read-sources.ts'
+import { mergeTaskFiles } from '../../client/import/task-files.ts'
 import { zip } from '../support/zip-files.ts'
 
 vi.mock('../../client/import/parse.ts', { spy: true })
+vi.mock('../../client/import/task-files.ts', { spy: true })
 vi.setConfig({ testTimeout: 60_000 })
 beforeEach(() => void vi.mocked(contentOf).mockClear())
 
@@ -104,6 +106,13 @@ test('an exception in a parser refuses that file only', async () => {
     throw new RangeError('Maximum call stack size exceeded')
   })
   expect(await outcomes('one-list', { 'a.zip': zip({ 'a.txt': 'Rye', 'b.txt': 'Oats' }) })).toEqual(['a.txt: failed', 'b.txt'])
+})
+
+test('an exception while files are merged is reported', async () => {
+  vi.mocked(mergeTaskFiles).mockImplementationOnce(() => {
+    throw new RangeError('Invalid string length')
+  })
+  expect(await outcomes('one-list', { 'a.md': 'Rye', 'b.md': 'Oats' })).toEqual([': failed'])
 })
 
 test('a file that the browser can no longer read is reported', async () => {
