@@ -32,7 +32,7 @@
    */
   import { untrack } from 'svelte'
   import Icon from './Icon.svelte'
-  import { arrowOf } from '../list/keys.ts'
+  import { arrowOf } from '../browser/arrow-keys.ts'
   import { keyLabel } from '../messages/keys.ts'
   import { isMac } from '../browser/clipboard-and-files.ts'
   import { rememberFocus } from '../browser/focus-recovery.ts'

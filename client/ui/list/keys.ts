@@ -1,4 +1,5 @@
 /** Maps key presses to commands. The functions are pure, so that they can be tested without a DOM. */
+import { arrowOf, type Direction } from '../browser/arrow-keys.ts'
 import { isComposed } from '../rows/composition.ts'
 
 export type Destination = 'up' | 'down' | 'top' | 'end'
@@ -37,14 +38,6 @@ export interface CaretPosition {
   readonly empty: boolean
   /** The field has typed text on its own undo stack. */
   readonly typed: boolean
-}
-
-export type Direction = 'ltr' | 'rtl'
-
-/** Maps the left and right arrow keys to forward or back in the text direction. */
-export function arrowOf(key: string, direction: Direction): 'forward' | 'back' | null {
-  if (key !== 'ArrowLeft' && key !== 'ArrowRight') return null
-  return (key === 'ArrowRight') === (direction === 'ltr') ? 'forward' : 'back'
 }
 
 const STEPS: { readonly [key: string]: Destination } = { ArrowUp: 'up', ArrowDown: 'down', Home: 'top', End: 'end' }

@@ -23,7 +23,7 @@ export function nameOfDevice({ person, device, mine }: Pick<Tab, 'person' | 'dev
   return mine ? MISSING.yours : ownedBy(person, device)
 }
 
-export function ownedBy(person: Person, device: string | null): string {
+function ownedBy(person: Person, device: string | null): string {
   return device === null || device === 'server' ? nameOf(person) : PEOPLE.device(nameOf(person), device)
 }
 
