@@ -124,6 +124,7 @@ export class FakeList {
       case 'open':
       case 'fresh-copy':
       case 'reload':
+      case 'sign-in':
       case 'call-me':
     }
   }
