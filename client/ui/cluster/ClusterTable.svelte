@@ -224,8 +224,10 @@
     display: inline-block;
     vertical-align: -0.25rem;
   }
+  /* Below the boat, so that the last column stays visible on a phone and beside the list. */
   code {
-    margin-inline-start: 0.375rem;
+    display: block;
+    margin-block-start: 0.125rem;
     color: var(--ink-2);
     font: 400 var(--text-xs) / 1 var(--mono);
   }
@@ -299,13 +301,7 @@
       padding-inline: 0.25rem;
     }
   }
-  /* On a phone the ID goes below the boat, so that the last column stays visible. */
   @media (max-width: 26rem) {
-    code {
-      display: block;
-      margin-block-start: 0.125rem;
-      margin-inline-start: 0;
-    }
     tbody th {
       min-width: 5.5rem;
     }
