@@ -30,7 +30,8 @@ const ALL_FIELDS = {
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Settings' }).click()
     await page.getByRole('menuitem', { name: 'You are Ana' }).click()
-    await page.keyboard.press('End')
+    // The sheet loads on demand, and the menu's button has focus until then.
+    await page.locator('dialog input:focus').press('End')
   },
 }
 
