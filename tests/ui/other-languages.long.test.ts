@@ -9,7 +9,7 @@ const openPage = galleryPages()
 const langAndDir = (page: Page) => page.evaluate(() => [document.documentElement.lang, document.documentElement.dir])
 const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
 /** These are the same in every language. */
-const NAMES = new Set(['Flotilla', 'Wi', 'Fi', 'VPN', 'WebRTC', 'https'])
+const NAMES = new Set(['Flotilla', 'Raft', 'Wi', 'Fi', 'VPN', 'WebRTC', 'https'])
 
 /** The Latin-script words in the page's own texts and labels, leaving out key names, links and user-written text. */
 const latin = (page: Page) =>
