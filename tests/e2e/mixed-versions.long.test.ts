@@ -92,7 +92,7 @@ test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spa
     await older.edit('Eggs', 'Six eggs')
     await scenario.agree([older])
     await newer.heal()
-    await newer.page.locator('.toast', { hasText: /Left 2 items alone.*Milk.*Six eggs/ }).waitFor()
+    await newer.page.locator('.toast', { hasText: /Deleted 1 done item.*Milk.* stays.*Six eggs.* stays/ }).waitFor()
     expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
   }))
 

@@ -14,7 +14,7 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
     await follower!.part([leader])
     const { tab: id } = (await leader.status())!
     await follower!.cluster.click()
-    const over = follower!.page.getByRole('row').filter({ hasText: /, over .+’s computer/ })
+    const over = follower!.page.getByRole('row').filter({ hasText: /Leader, via (?!the server)/ })
     await over.waitFor()
     for (const tab of tabs) await tab.add(`by ${tab.name}`)
     expect(await scenario.agree()).toHaveLength(3)

@@ -52,7 +52,7 @@ async function allEdit(scenario: Scenario, tabs: readonly Tab[], when: string): 
 }
 
 /** The text with which the cluster table marks a relayed connection. */
-const RELAYED = /, over /
+const RELAYED = /, via /
 
 async function isRelayed(tab: Tab): Promise<boolean> {
   return (await tab.page.getByRole('row').filter({ hasText: RELAYED }).count()) > 0

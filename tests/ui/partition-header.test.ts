@@ -43,7 +43,7 @@ function header(cut: readonly string[], voters = NODES): string {
   return clusterStatusText(clusterViewOf(open, statusIn(open), new People(), { id: 'a', name: 'a' }), quiet).join('')
 }
 
-test('during a simulated partition, the header counts only the tabs on its own side as in touch', () => {
+test('during a simulated partition, the header counts only the tabs on its own side as connected', () => {
   expect(header([])).toBe('5 tabs, all connected')
   expect(header(['d', 'e'])).toBe('3 of 5 tabs connected')
   // The majority continues, and soon removes the other tabs from the voters.
