@@ -1,5 +1,6 @@
 /** Computes and applies patches between two room states, compact enough for a log entry. */
 import { LIMITS } from '../limits.ts'
+import { commonSubsequence } from './common-subsequence.ts'
 import { isBranch, isFrozenWithin, type Branch } from './draft.ts'
 
 type Path = readonly (string | number)[]
@@ -28,10 +29,15 @@ function changesIn(before: unknown, after: unknown, path: Path): Patch {
   const whole: Patch = [[path, after]]
   // Replace the whole value only if it has no nested objects, because unchanged ones must keep their identity.
   const mayReplace = changes.length > 1 && !Object.values(after).some(isBranch)
-  return mayReplace && budgetAfter(whole, LARGE_BUDGET - budgetAfter(changes, LARGE_BUDGET)) > 0 ? whole : changes
+  return mayReplace ? smallest(changes, whole) : changes
 }
 
 const LARGE_BUDGET = 1e9
+
+/** The first of the patches that take the fewest bytes. */
+function smallest(first: Patch, ...others: readonly Patch[]): Patch {
+  return others.reduce((best, other) => (budgetAfter(other, LARGE_BUDGET - budgetAfter(best, LARGE_BUDGET)) > 0 ? other : best), first)
+}
 
 /** Roughly how many bytes of `budget` remain after this value. Stops early once it is negative, so a large value is cheap to measure. */
 function budgetAfter(value: unknown, budget: number): number {
@@ -64,31 +70,34 @@ function changesInArray(before: readonly unknown[], after: readonly unknown[], p
   while (end < shorter - at && before.at(-1 - end) === after.at(-1 - end)) end++
   const old = before.slice(at, before.length - end)
   const now = after.slice(at, after.length - end)
-  return (
-    queueShift(old, now, at, path) ??
-    (old.length === now.length ? now.flatMap((one, k) => changesIn(old[k], one, [...path, at + k])) : [[path, at, old.length, now]])
-  )
+  // The usual command edits an element or two in place, or changes one run. That needs no search.
+  const isInPlace = old.length === now.length && now.filter((one, k) => one !== old[k]).length <= 2
+  const matches = isInPlace || old.length === 0 || now.length === 0 ? [] : commonSubsequence(old, now)
+  if (matches.length === 0) return changesInRun(old, now, at, path)
+  let [x, y] = [0, 0]
+  const aligned = [...matches, [old.length, now.length] as const].flatMap(([toX, toY]) => {
+    // Changes apply in order, so everything before this run is already at its new position.
+    const changes = toX === x && toY === y ? [] : changesInRun(old.slice(x, toX), now.slice(y, toY), at + y, path)
+    ;[x, y] = [toX + 1, toY + 1]
+    return changes
+  })
+  return old.length === now.length ? smallest(changesInRun(old, now, at, path), aligned) : aligned
 }
 
-/** The patch for a queue that lost elements at one end and gained others at the other. Null if the change is of another kind. */
-function queueShift(old: readonly unknown[], now: readonly unknown[], at: number, path: Path): Patch | null {
-  const continues = (one: readonly unknown[], other: readonly unknown[], from: number): boolean =>
-    from > 0 && one.length - from <= other.length && one.slice(from).every((part, k) => part === other[k])
-  const lost = old.indexOf(now[0])
-  if (continues(old, now, lost)) {
-    const retained = old.length - lost
-    return [
-      [path, at, lost, []],
-      [path, at + retained, 0, now.slice(retained)],
-    ]
-  }
-  const gained = now.indexOf(old[0])
-  if (!continues(now, old, gained)) return null
-  const retained = now.length - gained
-  return [
-    [path, at + retained, old.length - retained, []],
-    [path, at, 0, now.slice(0, gained)],
-  ]
+/** Replaces the elements `old` at the index `at` by `now`. Elements at either end may be edited versions of each other. */
+function changesInRun(old: readonly unknown[], now: readonly unknown[], at: number, path: Path): Patch {
+  const paired = Math.min(old.length, now.length)
+  const pairwise = (x: number, y: number): Patch =>
+    now.slice(y, y + paired).flatMap((one, k) => changesIn(old[x + k], one, [...path, at + y + k]))
+  if (old.length === now.length) return pairwise(0, 0)
+  const whole: Patch = [[path, at, old.length, now]]
+  if (paired === 0) return whole
+  const [removed, added] = [old.length - paired, now.length - paired]
+  return smallest(
+    whole,
+    [...pairwise(0, 0), [path, at + paired, removed, now.slice(paired)]],
+    [[path, at, removed, now.slice(0, added)], ...pairwise(removed, added)],
+  )
 }
 
 /**

@@ -35,6 +35,19 @@ test('O1: for any two states, the patch turns one into the other, with the same 
   )
 })
 
+test('O1: for any two arrays with many equal elements, the patch turns one into the other', () => {
+  const elements = fc.array(fc.constantFrom<unknown>(0, 1, '1', null, { a: 1 }, '{"a":1}', { a: 2 }, [1], [1, 2]), {
+    maxLength: 30,
+    size: 'max',
+  })
+  fc.assert(
+    fc.property(elements, elements, (one, other) => {
+      expect(patchedRemotely(plain(one, 'one'), plain(other, 'other'))).toEqual(other)
+    }),
+    { numRuns: 2_000 },
+  )
+})
+
 const STATE = plain(
   {
     board: [
@@ -58,8 +71,8 @@ test('compare produces small patches for assignments, splices and queue shifts',
     [['queue'], 5, 0, ['gil']],
   ])
   expect(patchOf((draft) => void (draft.queue = ['zoe', ...draft.queue.slice(0, 5)]))).toEqual([
-    [['queue'], 5, 1, []],
     [['queue'], 0, 0, ['zoe']],
+    [['queue'], 6, 1, []],
   ])
   expect(patchOf((draft) => void (draft.board[0] = ['x', 'o']))).toEqual([
     [
