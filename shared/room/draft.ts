@@ -63,15 +63,29 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>): unknown {
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
         if (++reads > LIMITS.roomLooks) throw new Unfit(`This command has looked at the state ${LIMITS.roomLooks} times. Does it end?`)
+        if (isHidden(target, key)) return undefined
+        // Without `toString`, a record needs this to be converted to text.
+        if (key === Symbol.toPrimitive && !Array.isArray(target)) return () => '[object Object]'
         const value: unknown = Reflect.get(target, key, receiver)
         const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(base, key) && base[key] === value
         return isUntouched ? (target[key] = draftOf(value)) : value
+      },
+      has: (target, key) => !isHidden(target, key) && key in target,
+      set(target, key, value) {
+        if (key === '__proto__') throw new Unfit('The state cannot have the key __proto__. Prefix keys that users type, or use ids.')
+        return Reflect.set(target, key, value)
       },
     })
     drafts.set(draft, { base, copy })
     return draft
   }
   return isBranch(state) ? draftOf(state) : state
+}
+
+/** Keys may be names that users typed, so a record inherits nothing but `hasOwnProperty`, which apps call. Arrays keep their methods. */
+function isHidden(target: Branch, key: string | symbol): boolean {
+  if (Array.isArray(target)) return key === '__proto__'
+  return typeof key === 'string' && key !== 'hasOwnProperty' && !Object.hasOwn(target, key)
 }
 
 /** Turns drafts, and values that have drafts in them, into parts of a state. */
@@ -120,10 +134,10 @@ function leaf(value: unknown, place: ValuePath): unknown {
 }
 
 function textOf(text: string, place: ValuePath): string {
-  return text.isWellFormed() ? text : refuse(place, 'has half a character')
+  return text.isWellFormed() ? text : refuse(place, 'has half a character', 'Cut text between characters, or call toWellFormed() on it')
 }
 
-function refuse(place: ValuePath, why: string): never {
+function refuse(place: ValuePath, why: string, advice = 'Use null, booleans, finite numbers, texts, arrays and plain objects'): never {
   const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
-  throw new Unfit(`${path(place)} ${why}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
+  throw new Unfit(`${path(place)} ${why}. ${advice}.`)
 }

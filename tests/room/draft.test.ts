@@ -57,14 +57,18 @@ test.each([
   ['NaN', { n: 0 / 0 }, 'state.x.n is NaN'],
   ['a bigint', 1n, 'state.x is a bigint'],
   ['a hole in an array', Array.from({ length: 2 }), 'state.x.0 is undefined'],
-  ['half a character', '\ud83d', 'state.x has half a character'],
-  ['half a character in a key', { '\ud83d': 1 }, 'state.x has half a character'],
   ['a __proto__ key', JSON.parse('{"__proto__": 1}'), 'state.x has a key __proto__'],
   ['a circular value', loop, 'state.x.self contains itself'],
 ])('edit rejects %s with a message that names its path and the allowed types', (_, value, message) => {
   const change = (): unknown => edit<{ x: unknown }>({ x: null }, (draft) => void (draft.x = value))
   expect(change).toThrow(Unfit)
   expect(change).toThrow(`${message}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
+})
+
+test.each([['\ud83d'], [{ '\ud83d': 1 }]])('edit rejects half a character in %j, and advises toWellFormed', (value) => {
+  expect(() => edit<{ x: unknown }>({ x: null }, (draft) => void (draft.x = value))).toThrow(
+    /state\.x has half a character\..*toWellFormed/,
+  )
 })
 
 test('plain drops undefined properties and turns -0 into 0', () => {
@@ -80,4 +84,27 @@ test('O2: edit throws for an async change and for an endless loop', () => {
       while (draft.n < 1) draft.n--
     })
   expect(change).toThrow('Does it end?')
+})
+
+test.each(['constructor', 'toString', 'valueOf', '__proto__'])('the name %s reads as undefined in an object that lacks it', (name) => {
+  expect(edit<{ seats: Record<string, unknown> }>({ seats: {} }, ({ seats }) => [seats[name] === undefined, name in seats]).answer).toEqual(
+    [true, false],
+  )
+})
+
+test('a player named constructor gets points like any other', () => {
+  const score = ({ points }: { points: Record<string, number> }, name: string) => (points[name] = (points[name] ?? 0) + 1)
+  expect(edit({ points: {} }, (draft) => [score(draft, 'constructor'), score(draft, 'constructor')]).answer).toEqual([1, 2])
+})
+
+test.each([[{}], [[]]])('writing the key __proto__ into %j is refused, and leaves the prototypes unchanged', (players) => {
+  const vote = (draft: { players: Record<string, { vote?: number }> }) => ((draft.players['__proto__'] ??= {}).vote = 5)
+  expect(() => edit({ players: players as never }, vote)).toThrow('cannot have the key __proto__')
+  expect([{}, []].map((one) => 'vote' in one)).toEqual([false, false])
+})
+
+test('drafts still support hasOwnProperty and conversion to text', () => {
+  // oxlint-disable-next-line no-prototype-builtins, typescript/no-base-to-string -- released apps may do both
+  const { answer } = edit(BOARD, ({ seats, rows }) => [seats.hasOwnProperty('1'), String(seats), String(rows[0]!.free)])
+  expect(answer).toEqual([true, '[object Object]', '1,2'])
 })
