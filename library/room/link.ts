@@ -23,7 +23,8 @@ export function linkTo(secret: string): string {
  * Returns a function that stops this.
  */
 export function pinSecretInUrl(secret: string): () => void {
-  const writeSecret = (): void => history.replaceState(history.state, '', `#${secret}`)
+  // The full URL, because a bare fragment would resolve against the page's <base>.
+  const writeSecret = (): void => history.replaceState(history.state, '', linkTo(secret))
   const changed = (): void => {
     const other = location.hash.slice(1)
     if (isSecret(other) && other !== secret) location.reload()

@@ -45,6 +45,14 @@ test('a failing room command rejects with an actionable error, and the room keep
   expect(await tab.do('count')).toContain('has left the room')
 })
 
+test("on a page with a <base> element, the room's link and the address stay on that page", async () => {
+  const withBase = `(document.head.append(Object.assign(document.createElement('base'), { href: '/elsewhere/' })), ${SEATS})`
+  const tab = await environment.open('A', 'Ada', '', withBase)
+  const { link } = await tab.view()
+  expect(link).not.toContain('elsewhere')
+  expect(tab.page.url()).toBe(link)
+})
+
 test('a room with no members online shows its initial state and reports that it is waiting for `anybody`', async () => {
   const tab = await environment.open('A', 'Ada', `#${'A'.repeat(22)}`)
   await until('the room reports that it has no members', async () => (await tab.view()).waiting?.for === 'anybody')
