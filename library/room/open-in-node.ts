@@ -2,14 +2,15 @@
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
-import { localSignaling } from '../../server/keeper/local-signaling.ts'
+import { deferred, localSignaling } from '../../server/keeper/local-signaling.ts'
 import { ServerMember } from '../../server/keeper/headless-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
-import { openRoomIn, type RoomEnvironment, type UntypedRoomOptions } from './open.ts'
+import { openRoomIn, type RoomEnvironment } from './open.ts'
+import type { UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
 import { serverFolder } from './server-address.ts'
 import type { OpenRoom } from './types.ts'
@@ -32,7 +33,10 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
       const signalingOptions =
         typeof server === 'string'
           ? { signalingFor: signalingAt(url, ports.clock), isInServer: false }
-          : { signalingFor: (request: JoinRequest) => localSignaling(server.takeSeat, request, ports.clock, () => {}), isInServer: true }
+          : {
+              signalingFor: (request: JoinRequest) => localSignaling(deferred(server.takeSeat), request, ports.clock, () => {}),
+              isInServer: true,
+            }
       const start: StartMember = (storage, onFailure) =>
         ServerMember.open({ ...about, ...signalingOptions, keeps: folder !== undefined, onFailure, opening: storage }, begin)
       const member = await NodeMember.open(start, opening, folder === undefined ? null : () => inFolder(folder))

@@ -12,12 +12,11 @@ import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
 import { Presence } from './presence.ts'
-import type { Command, RoomOptions } from './types.ts'
+import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { createSeededNode, storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 
-export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object>
 export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
 export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
 
@@ -48,7 +47,9 @@ const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
 export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { ports, notes, server } = place
   const { clock, registry } = ports
-  const rules = rulesOf(options, () => clock.wall())
+  checkOptions(options)
+  const { version = 1, commands, upgrade } = options
+  const rules: Rules = { version, commands, upgrade, wall: () => clock.wall() }
   const replication = replicationOf(rules.version, REPLICA)
   const [start, shown] = [plain(options.start, 'start'), new Presence(options.me ?? {})]
   const secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
@@ -83,13 +84,6 @@ export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOpt
   clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))
   await handle.waitForState()
   return handle.room
-}
-
-function rulesOf({ commands, version = 1, upgrade }: UntypedRoomOptions, wall: () => number): Rules {
-  if (!Number.isSafeInteger(version) || version < 1) throw new Error(`\`version\` is ${version}. Count from 1 in whole numbers.`)
-  const wrong = Object.entries(commands).find(([name, command]) => name === '' || typeof command !== 'function')
-  if (wrong !== undefined) throw new Error(`The command "${wrong[0]}" is no function with a name.`)
-  return { version, commands, upgrade, wall }
 }
 
 /** Stores a new room, and only then returns the secret of its link. */

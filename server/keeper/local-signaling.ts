@@ -33,3 +33,28 @@ export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: 
     return { signal: (to, bytes) => slot.signal(to, bytes), retryNow() {}, close: () => slot.leave() }
   }
 }
+
+/**
+ * Delivers the server's events in a later turn, in order. Two members in one process would otherwise answer each other inside their own
+ * send calls, until the stack overflows. A keeper needs no such delay, because its peers are all behind sockets.
+ */
+export function deferred(takeSeat: TakeSeat): TakeSeat {
+  return (request, listener) => {
+    let hasLeft = false
+    const later = (deliver: () => void): void => void setImmediate(() => hasLeft || deliver())
+    const slot = takeSeat(request, {
+      joined: (event) => later(() => listener.joined(event)),
+      left: (event) => later(() => listener.left(event)),
+      signal: (signal) => later(() => listener.signal(signal)),
+      replaced: () => later(() => listener.replaced()),
+    })
+    return {
+      joined: slot.joined,
+      signal: (to, bytes) => slot.signal(to, bytes),
+      leave() {
+        hasLeft = true
+        slot.leave()
+      },
+    }
+  }
+}

@@ -1,9 +1,11 @@
 /** `openRoom` in Node, with real signaling and real storage. */
 import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
+import { attachSignaling } from '../../server/attach.ts'
 import { startServer } from '../../server/server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'room-'))
@@ -74,4 +76,25 @@ test('openRoom rejects a missing link, a malformed link and an unusable folder w
   await expect(openRoom({ ...APP })).rejects.toThrow('needs the address of a page')
   await expect(openRoom({ ...APP, link: `${link}#chapter-2` })).rejects.toThrow('is no link of a room')
   await expect(openRoom({ ...APP, link, folder: '/dev/null/x' })).rejects.toThrow('cannot be used')
+})
+
+test("three members share a room through their own process's signaling server", async () => {
+  const server = attachSignaling(createServer())
+  const first = await openRoom({ ...APP, link: 'http://localhost/', server })
+  const others = [await openRoom({ ...APP, link: first.link, server }), await openRoom({ ...APP, link: first.link, server })]
+  expect([await others[0]!.do.count(), await others[1]!.do.count(), await first.do.count()]).toEqual([1, 2, 3])
+  for (const room of [...others, first]) await room.leave()
+  await server.close()
+})
+
+test('openRoom names the option that is missing or has the wrong type, and warns of an unknown one', async () => {
+  const { link } = await page
+  await expect(openRoom({ ...APP, link, start: 0 } as never)).rejects.toThrow('`start` must be an object or an array')
+  await expect(openRoom({ start: {}, link } as never)).rejects.toThrow('`commands` must be an object of functions')
+  await expect(openRoom({ ...APP, link, upgrade: {} } as never)).rejects.toThrow('`upgrade` must be a function')
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const misspelt = { ...APP, link, verison: 2 }
+  await (await openRoom(misspelt)).leave()
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignores the unknown option `verison`')]])
 })
