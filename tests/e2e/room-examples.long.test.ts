@@ -24,6 +24,11 @@ async function openInTwoBrowsers(file: string): Promise<readonly [Page, Page]> {
 }
 const problems: string[] = []
 
+const goOnButton = (page: Page) => page.getByRole('button', { name: 'Go on without those who left' })
+
+/** A closing leader hands over only to a voter, which a guest becomes after a moment. Otherwise the guest has to decide. */
+const goOnWhenAsked = (page: Page) => page.addLocatorHandler(goOnButton(page), (button) => button.click())
+
 test('seats example: a user who picks a taken seat is told who took it first', async () => {
   const [ada, ben] = await openInTwoBrowsers('seats.html')
   await ada.getByLabel('Your name').fill('Ada')
@@ -49,6 +54,7 @@ test('buzzer example: the quiz continues after the user who asked closes their t
   await ben.getByText('You were first').waitFor()
   await ada.getByRole('button', { name: 'The answer is right' }).click()
   await ben.getByText('Ben: 1').waitFor()
+  await goOnWhenAsked(ben)
   await ada.close()
   await ben.getByLabel('Question').fill('What sinks?')
   await ben.getByRole('button', { name: 'Ask' }).click()
@@ -62,6 +68,7 @@ test("four in a row example: a move counts although the other player's tab close
   const cell = (page: Page, column: number, row: number) => page.getByRole('button', { name: `Column ${column}, row ${row}` })
   await cell(ada, 1, 1).click()
   await ben.getByText('○ is next.').waitFor()
+  await goOnWhenAsked(ben)
   // The other tab closes before it can acknowledge the move.
   await Promise.all([cell(ben, 2, 1).click(), ada.close()])
   await ben.getByText('● is next.').waitFor()
@@ -72,6 +79,24 @@ test("four in a row example: a move counts although the other player's tab close
   await ben.getByText('○ is next.').waitFor()
   expect(await cell(ben, 1, 2).textContent()).toBe('●')
   expect(problems).toEqual([])
+})
+
+test('buzzer example: after the leader crashes, nobody is told that they were first until a player decides to go on', async () => {
+  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
+  await ada.getByLabel('Question').fill('What floats?')
+  await ada.getByRole('button', { name: 'Ask' }).click()
+  await ben.getByRole('heading', { name: 'What floats?' }).waitFor()
+  const devtools = await ada.context().newCDPSession(ada)
+  const crashed = ada.waitForEvent('crash')
+  void devtools.send('Page.crash').catch(() => {})
+  await crashed
+  await ben.getByRole('button', { name: 'I know it' }).click()
+  await goOnButton(ben).waitFor()
+  expect(await ben.getByRole('status').textContent()).toBe('')
+  await goOnButton(ben).click()
+  // The question may have expired meanwhile.
+  await ben.getByText(/You were first|Too late/).waitFor()
+  await ada.close()
 })
 
 test.each(['seats', 'buzzer', 'four'])('%s example: a link to a room with no members online tells the user what to do', async (name) => {
