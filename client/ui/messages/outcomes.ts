@@ -6,7 +6,7 @@ import { isolate } from './user-text.ts'
 
 const TOASTS = textsOf('toasts')
 const FORMAT = textsOf('format')
-const DEEDS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('deeds')
 
 /** More items than this are counted instead of named. */
 const NAMED_MAX = 3
@@ -62,7 +62,9 @@ export function leftAloneText(
   const causeText = (cause: LeftItem): string => {
     if (!('text' in cause)) return limitText(cause.why)
     const [who, text] = [cause.by === 'me' ? null : authorName(cause.by), isolate(short(cause.text))]
-    return cause.why === 'renamed' ? DEEDS.says(who, 'renamed', TOASTS.quoted(text)) : TOASTS.unchanged(text, who, cause.why, cause.stays)
+    return cause.why === 'renamed'
+      ? EVENT_TEXTS.says(who, 'renamed', TOASTS.quoted(text))
+      : TOASTS.unchanged(text, who, cause.why, cause.stays)
   }
   return phrases([
     ...(summary === null ? [] : summaryPhrases(summary)),
