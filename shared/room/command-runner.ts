@@ -1,0 +1,73 @@
+/** Runs an app's commands and its `upgrade` on a state, and keeps the clock that commands read. */
+import type { Millis } from '../host/ports.ts'
+import { edit, type Edited } from './draft.ts'
+import type { RoomValue } from './patch-machine.ts'
+import type { RoomAnswer, RoomCall } from './payload.ts'
+
+export interface Context {
+  /** The id of the person who submitted the command. */
+  readonly by: string
+  /** In ms since 1970. Never decreases, even across leader changes. */
+  readonly now: number
+}
+
+/** The commands and the migration of one version of an app. */
+export interface Rules {
+  readonly version: number
+  readonly commands: Readonly<Record<string, (state: never, argument: never, context: Context) => unknown>>
+  /** Migrates the state of an older version, in place. */
+  readonly upgrade?: ((state: never, from: number) => void) | undefined
+  readonly wall: () => Millis
+}
+
+/** Commands may call each other: `this.take(state, seat, context)`. */
+export function call({ commands }: Rules, name: string, state: unknown, argument: unknown, context: Context): unknown {
+  return commands[name]!.call(commands, state as never, argument as never, context)
+}
+
+export class CommandRunner {
+  readonly #rules: Rules
+  /** How far the room's time is ahead of this computer's clock. */
+  #ahead: Millis = 0
+
+  constructor(rules: Rules) {
+    this.#rules = rules
+  }
+
+  /** A command that throws changes nothing. */
+  run(state: unknown, { name, argument, by }: RoomCall, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
+    if (name === '') return { state, answer: [0], told }
+    if (!Object.hasOwn(this.#rules.commands, name)) return { state, answer: [1, `This version of the app has no command ${name}.`], told }
+    const now = this.#now(told)
+    let isNowRead = false
+    const context = {
+      by,
+      get now() {
+        isNowRead = true
+        return now
+      },
+    }
+    try {
+      const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
+      return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isNowRead ? now : told }
+    } catch (error) {
+      return { state, answer: [1, messageOf(error)], told }
+    }
+  }
+
+  /** The wall clock, shifted so that it never falls behind `told`, which a leader with a faster clock may have set. */
+  #now(told: Millis): Millis {
+    const wall = this.#rules.wall()
+    this.#ahead = Math.max(this.#ahead, told - wall)
+    return wall + this.#ahead
+  }
+
+  upgraded([state, , version]: RoomValue): unknown {
+    const { upgrade, version: own } = this.#rules
+    if (upgrade === undefined || version === 0 || version >= own) return state
+    return edit(state, (draft) => upgrade(draft as never, version)).state
+  }
+}
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)).toWellFormed().slice(0, 1_000)
+
