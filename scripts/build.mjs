@@ -9,6 +9,7 @@ import { ROOT, run, tool } from './run.mjs'
 const SOURCES = [
   'scripts/build.mjs',
   'scripts/compressed.ts',
+  'scripts/minify.ts',
   'scripts/preload.ts',
   'scripts/room.config.ts',
   'scripts/service-worker.ts',

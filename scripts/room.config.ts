@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vite'
 import { compressed } from './compressed.ts'
+import { swcMinify } from './minify.ts'
 import { simplePeer } from './simple-peer.ts'
 
 const at = (file: string): string => fileURLToPath(new URL(`../library/${file}`, import.meta.url))
@@ -14,7 +15,7 @@ export default defineConfig({
   base: './',
   publicDir: false,
   resolve: { alias: UNUSED.map((find) => ({ find, replacement: at('room/stubs.ts') })) },
-  plugins: [simplePeer(), compressed()],
+  plugins: [simplePeer(), swcMinify(), compressed()],
   worker: { format: 'es' },
   build: {
     outDir: '../dist',
