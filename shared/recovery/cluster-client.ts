@@ -119,6 +119,11 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return this.#switch.left ?? this.#supervisor.replica
   }
 
+  /** The replica of the cluster that this tab is in, even during a cluster switch. */
+  get currentReplica(): M {
+    return this.#supervisor.replica
+  }
+
   /** True during a cluster switch, when `host` does not correspond to the displayed replica yet. */
   get isMoving(): boolean {
     return this.#switch.left !== null

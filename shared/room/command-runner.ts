@@ -1,6 +1,7 @@
 /** Runs an app's commands and its `upgrade` on a state, and keeps the clock that commands read. */
 import type { Millis } from '../host/ports.ts'
 import { edit, type Edited } from './draft.ts'
+import { refusalOf } from './errors.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
 
@@ -51,7 +52,7 @@ export class CommandRunner {
       const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
       return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isNowRead ? now : told }
     } catch (error) {
-      return { state, answer: [1, messageOf(error)], told }
+      return { state, answer: refusalOf(error), told }
     }
   }
 
@@ -68,6 +69,3 @@ export class CommandRunner {
     return edit(state, (draft) => upgrade(draft as never, version)).state
   }
 }
-
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)).toWellFormed().slice(0, 1_000)
-

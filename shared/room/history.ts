@@ -1,50 +1,71 @@
 /**
  * The most recent commands behind a room's state. They are part of each snapshot, so a member that got the state without its log can still
- * run them again in another cluster (O7).
+ * run them again in another cluster (O7), and finds the answers to its own (O10).
  */
 import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
-import type { RoomCall } from './payload.ts'
+import type { Logged, RoomCall } from './payload.ts'
 
 /** The history's size limit. Every joining member downloads the history, so large commands shorten it. */
 export const HISTORY_BYTES = 1024 * 1024
+/** Answers have a limit of their own, so that large ones do not shorten the history. The oldest are dropped first. */
+export const ANSWER_BYTES = 512 * 1024
 
 export interface NumberedCall extends RoomCall {
   readonly session: string
   readonly seq: number
 }
 
+export type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
+
+export const idOf = ({ session, seq }: CommandNumber): string => `${session} ${seq}`
+
 /** The argument stays packed: nested in a snapshot, it could exceed the decoder's depth limit. */
-type Recorded = NumberedCall & { readonly argument: Uint8Array }
+export interface HistoryRecord extends NumberedCall {
+  readonly id: string
+  readonly argument: Uint8Array
+  /** Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has been dropped. */
+  answer: Uint8Array | undefined
+}
 /** The fields that many commands share, stored once per snapshot. */
 type Caller = readonly [session: string, name: string, by: string, version: number]
-type Row = readonly [caller: number, seq: number, argument: Uint8Array]
+type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?: Uint8Array]
 
 export class CommandHistory implements MachineHistory {
-  #recorded: Recorded[] = []
+  #recorded: HistoryRecord[] = []
   #bytes = 0
+  #answerBytes = 0
+  /** How many of the oldest records have had their answer dropped. */
+  #dropped = 0
+
+  /** Oldest first. The same array until a snapshot is restored. */
+  get records(): readonly HistoryRecord[] {
+    return this.#recorded
+  }
 
   /** Oldest first. */
   get calls(): readonly NumberedCall[] {
-    return this.#recorded.flatMap((recorded) => {
+    return this.#recorded.flatMap(({ id: _id, answer: _answer, ...recorded }) => {
       const read = unpack(recorded.argument, LIMITS.entryBytes)
       return read.ok ? [{ ...recorded, argument: read.value }] : []
     })
   }
 
-  add(session: string, seq: number, { name, argument, by, version }: RoomCall): void {
-    this.#push({ session, seq, name, argument: pack(argument), by, version })
+  add(session: string, seq: number, { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>): void {
+    const hasAnswer = answer !== undefined && (name !== '' || answer[0] === 1)
+    const packed = hasAnswer ? pack(errorFields === undefined ? answer : [...answer, errorFields]) : undefined
+    this.#push({ session, seq, name, argument: pack(argument), by, version, answer: packed })
   }
 
   snapshot(): readonly [readonly Caller[], readonly Row[]] {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
-    const rows = this.#recorded.map(({ session, seq, name, argument, by, version }): Row => {
+    const rows = this.#recorded.map(({ session, seq, name, argument, by, version, answer }): Row => {
       const caller = [session, name, by, version] as const
       const key = JSON.stringify(caller)
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
-      return [positions.get(key)!, seq, argument]
+      return answer === undefined ? [positions.get(key)!, seq, argument] : [positions.get(key)!, seq, argument, answer]
     })
     return [callers, rows]
   }
@@ -52,25 +73,39 @@ export class CommandHistory implements MachineHistory {
   /** Snapshots of older builds have no history. The state is valid without one, so whatever cannot be read is left out. */
   restore(snapshot: unknown): void {
     this.#recorded = []
-    this.#bytes = 0
+    this.#bytes = this.#answerBytes = this.#dropped = 0
     const [callers, rows] = arrayOf(snapshot).map(arrayOf)
     for (const row of rows ?? []) {
-      const [caller, seq, argument] = arrayOf(row)
+      const [caller, seq, argument, packed] = arrayOf(row)
       const [session, name, by, version] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
       const isCaller = typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
-      // A copy, because a view would keep the whole snapshot in memory.
+      // Copies, because a view would keep the whole snapshot in memory.
+      const answer = packed instanceof Uint8Array ? new Uint8Array(packed) : undefined
       if (isCaller && isInteger(seq) && argument instanceof Uint8Array)
-        this.#push({ session, seq, name, argument: new Uint8Array(argument), by, version })
+        this.#push({ session, seq, name, argument: new Uint8Array(argument), by, version, answer })
     }
   }
 
-  #push(recorded: Recorded): void {
+  #push(added: Omit<HistoryRecord, 'id'>): void {
+    const recorded = { ...added, id: idOf(added) }
     this.#recorded.push(recorded)
     this.#bytes += sizeOf(recorded)
-    while (this.#recorded.length > LIMITS.roomTail || this.#bytes > HISTORY_BYTES) this.#bytes -= sizeOf(this.#recorded.shift()!)
+    this.#answerBytes += recorded.answer?.length ?? 0
+    while (this.#recorded.length > LIMITS.roomTail || this.#bytes > HISTORY_BYTES) {
+      if (this.#dropped === 0) this.#dropAnswer()
+      this.#dropped--
+      this.#bytes -= sizeOf(this.#recorded.shift()!)
+    }
+    while (this.#answerBytes > ANSWER_BYTES) this.#dropAnswer()
+  }
+
+  #dropAnswer(): void {
+    const oldest = this.#recorded[this.#dropped++]!
+    this.#answerBytes -= oldest.answer?.length ?? 0
+    oldest.answer = undefined
   }
 }
 
-const sizeOf = ({ name, argument, by }: Recorded): number => name.length + argument.length + by.length
+const sizeOf = ({ name, argument, by }: HistoryRecord): number => name.length + argument.length + by.length
 const arrayOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value)

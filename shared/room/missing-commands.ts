@@ -3,7 +3,7 @@ import type { Copy } from '../recovery/strategy.ts'
 import { sessionCreatedAt, sessionName } from '../replica/session-name.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
-import type { NumberedCall } from './history.ts'
+import { idOf, type CommandNumber, type NumberedCall } from './history.ts'
 import { readCall } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
 
@@ -30,13 +30,11 @@ export function isRetry(session: string): boolean {
   return session.includes(RETRY)
 }
 
-type CommandNumber = Pick<NumberedCall, 'session' | 'seq'>
-
 /**
  * A member that lacked a command may have filled its sequence number with a no-op to get later ones through (C6). The command is then
  * retried in its own session, which every member derives identically, so it still runs once.
  */
-function retryOf({ session, seq }: CommandNumber): CommandNumber {
+export function retryOf({ session, seq }: CommandNumber): CommandNumber {
   const digits = Array.from(checksum(pack([session, seq])), (byte) => byte.toString(16).padStart(2, '0'))
   return { session: sessionName(sessionCreatedAt(session), RETRY.slice(1) + digits.join('')), seq: 1 }
 }
@@ -54,5 +52,4 @@ function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, Numbe
   return new Map([...earlier, ...logged])
 }
 
-const idOf = ({ session, seq }: CommandNumber): string => `${session} ${seq}`
 const isFiller = ({ name }: NumberedCall): boolean => name === ''

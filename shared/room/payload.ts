@@ -1,12 +1,15 @@
 /** The encoding of a room's command, as submitted by a tab and as completed by the leader with its patch and result (docs/formats.md). */
 import { LIMITS } from '../limits.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
+import { isBranch, type Branch } from './draft.ts'
 import type { Patch } from './patch.ts'
 
 const VERSION = 1
 
-/** `[0]` or `[0, value]`: what a command returned. `[1, message]`: why it was refused. */
-export type RoomAnswer = readonly [0] | readonly [0, unknown] | readonly [1, string]
+/** `[0]` or `[0, value]`: what a command returned. Otherwise why it was refused. */
+export type RoomAnswer = readonly [0] | readonly [0, unknown] | Refusal
+/** `fields` are those of the error. They are not part of the session table, because older builds would compute another checksum. */
+export type Refusal = readonly [1, message: string, fields?: Branch]
 
 export interface RoomCall {
   /** Empty for the room's internal commands. */
@@ -23,13 +26,21 @@ export interface Completed extends RoomCall {
   readonly answer: RoomAnswer
 }
 
+/** A completed command as it is read from the log. `answer` has no error fields. */
+export interface Logged extends Completed {
+  readonly errorFields?: Branch | undefined
+}
+
 /** Throws if the argument is not plain data. */
 export function packCall({ name, argument, by, version }: RoomCall): Uint8Array {
   return pack([VERSION, name, argument, by, version])
 }
 
+/** Leaves out an error's fields if the entry has no space for them. */
 export function packCompleted({ name, argument, by, version, patch, answer }: Completed): Uint8Array {
-  return pack([VERSION, name, argument, by, version, patch, answer])
+  const parts = [VERSION, name, argument, by, version, patch, answer.slice(0, 2)]
+  const withFields = answer.length > 2 ? pack([...parts, null, answer[2]]) : null
+  return withFields !== null && withFields.length <= LIMITS.entryBytes ? withFields : pack(parts)
 }
 
 /** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
@@ -39,9 +50,19 @@ export function readCall(bytes: Uint8Array): RoomCall | null {
 }
 
 /** Null if no leader has completed the command. The patch is not validated, because `patched` accepts any value. */
-export function readCompleted(bytes: Uint8Array): Completed | null {
-  const [given, patch, answer] = read(bytes)
-  return given === null || !Array.isArray(patch) || !isAnswer(answer) ? null : { ...given, patch: patch as Patch, answer }
+export function readCompleted(bytes: Uint8Array): Logged | null {
+  const [given, patch, answer, errorFields] = read(bytes)
+  if (given === null || !Array.isArray(patch) || !isAnswer(answer)) return null
+  return { ...given, patch: patch as Patch, answer, ...(answer[0] === 1 && isBranch(errorFields) && { errorFields }) }
+}
+
+/** Decodes a packed answer, which may have an error's fields. Null if the bytes are none. */
+export function readAnswer(bytes: Uint8Array): RoomAnswer | null {
+  const unpacked = unpack(bytes, bytes.length)
+  if (!unpacked.ok || !Array.isArray(unpacked.value)) return null
+  const answer = unpacked.value.slice(0, 2)
+  if (!isAnswer(answer)) return null
+  return answer[0] === 1 && isBranch(unpacked.value[2]) ? [1, answer[1], unpacked.value[2]] : answer
 }
 
 export function isAnswer(value: unknown): value is RoomAnswer {
@@ -49,10 +70,10 @@ export function isAnswer(value: unknown): value is RoomAnswer {
   return value[0] === 0 || (value[0] === 1 && typeof value[1] === 'string')
 }
 
-function read(bytes: Uint8Array): readonly [RoomCall | null, unknown?, unknown?] {
+function read(bytes: Uint8Array): readonly [RoomCall | null, ...unknown[]] {
   const unpacked = unpack(bytes, LIMITS.entryBytes)
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
-  const [, name, argument, by, version, patch, answer] = unpacked.value as readonly unknown[]
+  const [, name, argument, by, version, patch, answer, , errorFields] = unpacked.value as readonly unknown[]
   if (typeof name !== 'string' || typeof by !== 'string' || !Number.isSafeInteger(version)) return [null]
-  return [{ name, argument, by, version: version as number }, patch, answer]
+  return [{ name, argument, by, version: version as number }, patch, answer, errorFields]
 }

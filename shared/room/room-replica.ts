@@ -7,8 +7,9 @@ import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { LIMITS } from '../limits.ts'
 import { packState } from '../wire/snapshot.ts'
-import { CommandRunner, messageOf, type Rules } from './command-runner.ts'
+import { CommandRunner, type Rules } from './command-runner.ts'
 import { isFrozenWithin, TOO_DEEP } from './draft.ts'
+import { refusalOf } from './errors.ts'
 import type { CommandHistory } from './history.ts'
 import { LOST, PatchMachine, type RoomValue } from './patch-machine.ts'
 import { compare, fits, type Patch } from './patch.ts'
@@ -91,7 +92,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       const patch = compare(kept, [state, told, this.#rules.version])
       return this.#toEntry(kept, given, patch, answer)
     } catch (error) {
-      return this.#toEntry(kept, given, [], [1, messageOf(error)])
+      return this.#toEntry(kept, given, [], refusalOf(error))
     }
   }
 
@@ -105,9 +106,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       return this.#toEntry(kept, { ...given, name: '', argument: null }, [], [1, tooLargeMessage(bytes.length)])
     return { bytes, state: this.#machine.complete(kept, bytes, patch) }
   }
-
 }
 
 const tooLargeMessage = (bytes: number): string =>
   `This command changes and returns ${Math.ceil(bytes / 1024)} KB, and there is room for ${LIMITS.entryBytes / 1024}. Change less at once.`
-

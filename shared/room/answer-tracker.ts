@@ -1,0 +1,129 @@
+/** Remembers the answers that this page's callers got, and reports those that change when a command runs again in another cluster (O10). */
+import type { Submitted } from '../host/proposals.ts'
+import { LIMITS } from '../limits.ts'
+import { pack } from '../wire/msgpack.ts'
+import { isBranch } from './draft.ts'
+import { idOf, type CommandNumber, type HistoryRecord } from './history.ts'
+import { retryOf } from './missing-commands.ts'
+import { readAnswer, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import type { RoomReplica } from './room-replica.ts'
+
+/** The size limit of the remembered commands and answers. The oldest are forgotten first. */
+export const TRACKED_BYTES = 4 * 1024 * 1024
+
+export interface AnswerSource {
+  readonly currentReplica: RoomReplica
+  readonly isMoving: boolean
+  enqueue(bytes: Uint8Array): Submitted<RoomAnswer> | null
+}
+
+export interface AnswerTrackerOptions {
+  /** Read on every use, because a member that restarts gets a new client. */
+  readonly client: AnswerSource
+}
+
+export type ReportChange = (call: RoomCall, before: RoomAnswer, after: RoomAnswer) => void
+
+interface Tracked {
+  /** The number under which the command runs if its own was filled (O8), and its own. */
+  readonly numbers: readonly CommandNumber[]
+  readonly bytes: Uint8Array
+  /** What the caller was last told. Packed, because the caller may modify its copy. */
+  answer: Uint8Array
+}
+
+export class AnswerTracker {
+  readonly #options: AnswerTrackerOptions
+  readonly #report: ReportChange
+  /** Oldest first. */
+  readonly #tracked: Tracked[] = []
+  readonly #byId = new Map<string, Tracked>()
+  /** The answers that were read from the history and not compared yet. */
+  readonly #latest = new Map<Tracked, Uint8Array>()
+  #bytes = 0
+  /** The history's records and the newest of them, as of the last check. A restored snapshot or another cluster has another array. */
+  #records: readonly HistoryRecord[] = []
+  #lastRecord: HistoryRecord | undefined
+
+  constructor(options: AnswerTrackerOptions, report: ReportChange) {
+    this.#options = options
+    this.#report = report
+  }
+
+  /** Submits a command that fits into an entry. Resolves to its answer, with the error's fields, which the session table does not have. */
+  async submit(bytes: Uint8Array): Promise<RoomAnswer> {
+    const { session, seq, result } = this.#options.client.enqueue(bytes)!
+    const agreed = await result
+    const numbers = [retryOf({ session, seq }), { session, seq }]
+    const ids = numbers.map(idOf)
+    const { records } = this.#options.client.currentReplica.history
+    const answer = records.findLast((record) => ids.includes(record.id))?.answer ?? pack(agreed)
+    this.#track({ numbers, bytes, answer })
+    return readAnswer(answer) ?? agreed
+  }
+
+  /** Call after the client has changed. During a cluster switch, reports wait until the new cluster's state is shown. */
+  check(): void {
+    const { currentReplica, isMoving } = this.#options.client
+    this.#readHistory(currentReplica)
+    if (isMoving) return
+    for (const [tracked, answer] of this.#latest) {
+      this.#latest.delete(tracked)
+      const [before, after] = [readAnswer(tracked.answer), readAnswer(answer)]
+      if (before === null || after === null || isSameAnswer(before, after)) continue
+      this.#bytes += answer.length - tracked.answer.length
+      tracked.answer = answer
+      this.#report(readCall(tracked.bytes)!, before, after)
+    }
+  }
+
+  #readHistory(replica: RoomReplica): void {
+    const { records } = replica.history
+    if (records !== this.#records) this.#readSessionTable(replica)
+    const from = this.#lastRecord === undefined ? 0 : records.lastIndexOf(this.#lastRecord) + 1
+    for (const { id, name, answer } of records.slice(from)) {
+      const tracked = this.#byId.get(id)
+      if (tracked === undefined) continue
+      if (answer !== undefined) this.#latest.set(tracked, answer)
+      // The result in the session table is that of a filler.
+      else if (name === '') this.#latest.delete(tracked)
+    }
+    this.#records = records
+    this.#lastRecord = records.at(-1)
+  }
+
+  /** A snapshot of an older build has no history, but its session table has the results that nobody has confirmed. */
+  #readSessionTable(replica: RoomReplica): void {
+    for (const tracked of this.#tracked) {
+      const result = tracked.numbers.map(({ session, seq }) => replica.resultOf(session, seq)).find((one) => one !== null)
+      if (result !== undefined) this.#latest.set(tracked, pack(result))
+    }
+  }
+
+  #track(tracked: Tracked): void {
+    this.#tracked.push(tracked)
+    for (const number of tracked.numbers) this.#byId.set(idOf(number), tracked)
+    this.#bytes += sizeOf(tracked)
+    while (this.#tracked.length > LIMITS.roomTail || this.#bytes > TRACKED_BYTES) {
+      const oldest = this.#tracked.shift()!
+      for (const number of oldest.numbers) this.#byId.delete(idOf(number))
+      this.#latest.delete(oldest)
+      this.#bytes -= sizeOf(oldest)
+    }
+  }
+}
+
+const sizeOf = ({ bytes, answer }: Tracked): number => bytes.length + answer.length
+
+/** An error's fields count only if both have them, because older builds log none. */
+function isSameAnswer(one: RoomAnswer, other: RoomAnswer): boolean {
+  const length = Math.max(2, Math.min(one.length, other.length))
+  return isEqual(one.slice(0, length), other.slice(0, length))
+}
+
+/** Compares plain data, ignoring the order of keys. */
+function isEqual(one: unknown, other: unknown): boolean {
+  if (!isBranch(one) || !isBranch(other) || Array.isArray(one) !== Array.isArray(other)) return one === other
+  const keys = Object.keys(one)
+  return keys.length === Object.keys(other).length && keys.every((key) => isEqual(one[key], other[key]))
+}
