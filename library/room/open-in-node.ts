@@ -15,6 +15,8 @@ import type { UntypedRoom } from './room-handle.ts'
 import { serverFolder } from './server-address.ts'
 import type { OpenRoom } from './types.ts'
 
+export { defineRoom } from './define-room.ts'
+
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {

@@ -36,8 +36,9 @@ export class RoomHandle {
   readonly #viewBuilder: RoomViewBuilder
   readonly #methods: RoomMethods
   readonly #listeners = new Set<Listener>()
-  /** The view and the frozen room that listeners last received. */
-  #published: { readonly seen: RoomView; readonly room: UntypedRoom }
+  readonly #snapshots = new WeakMap<RoomView, UntypedRoom>()
+  /** The view of which listeners were last notified. */
+  #published: RoomView
   /** The cached view, null after a change. Cached because apps read the room's getters many times per render. */
   #cachedView: RoomView | null = null
   #isDue = false
@@ -53,13 +54,15 @@ export class RoomHandle {
       show: (more) => this.#show(more),
       goOn: () => options.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),
+      getSnapshot: () => this.#snapshot(),
+      now: () => rules.wall(),
       link,
       leave: () => {
         this.#hasLeft = true
         return options.leave()
       },
     }
-    this.#published = this.#snapshot()
+    this.#published = this.#view()
     this.room = roomOf(this.#methods, () => this.#view())
   }
 
@@ -71,8 +74,8 @@ export class RoomHandle {
     queueMicrotask(() => {
       this.#isDue = false
       this.#upgrade()
-      if (this.#view() === this.#published.seen) return
-      this.#published = this.#snapshot()
+      if (this.#view() === this.#published) return
+      this.#published = this.#view()
       for (const listener of this.#listeners) this.#notify(listener)
     })
   }
@@ -92,9 +95,10 @@ export class RoomHandle {
     return (this.#cachedView ??= this.#viewBuilder.view())
   }
 
-  #snapshot(): { readonly seen: RoomView; readonly room: UntypedRoom } {
-    const seen = this.#view()
-    return { seen, room: Object.freeze({ ...this.#methods, ...seen }) as UntypedRoom }
+  #snapshot(): UntypedRoom {
+    const view = this.#view()
+    if (!this.#snapshots.has(view)) this.#snapshots.set(view, Object.freeze({ ...this.#methods, ...view }) as UntypedRoom)
+    return this.#snapshots.get(view)!
   }
 
   #subscribe(listener: Listener): () => void {
@@ -106,7 +110,7 @@ export class RoomHandle {
   /** One listener's exception must not prevent the others from being called. */
   #notify(listener: Listener): void {
     try {
-      listener(this.#published.room)
+      listener(this.#snapshot())
     } catch (error) {
       throwAsync(error)
     }
@@ -167,7 +171,7 @@ function throwAsync(error: unknown): void {
 
 /** The live room object, whose getters always return the newest view. */
 function roomOf(methods: RoomMethods, getView: () => RoomView): UntypedRoom {
-  const parts = ['state', 'optimistic', 'people', 'waiting'] as const
+  const parts = ['state', 'optimistic', 'people', 'me', 'waiting'] as const
   const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
   return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as UntypedRoom
 }

@@ -16,11 +16,33 @@ export interface CommandContext {
 // oxlint-disable-next-line typescript/no-explicit-any -- each command says which argument it takes
 export type Command<State> = (state: State, argument: any, context: CommandContext) => unknown
 
-export interface RoomOptions<State extends object, Commands extends Record<string, Command<State>>, Me extends object> {
+/** Returns when a command is due, in ms since 1970 on the room's clock, or null if it is not. It must depend only on `state`. */
+export type Timer<State> = (state: Frozen<State>) => number | null | undefined
+
+/** The options that describe an app, as opposed to one member of a room. */
+export interface RoomDefinition<
+  State extends object,
+  Commands extends Record<string, Command<State>>,
+  Me extends object = object,
+  Names extends PropertyKey = never,
+> {
   /** The state of a new room, as plain JSON data. Ignored for an existing room, except until its state has arrived. */
-  readonly start: State
-  /** The functions that can change the state, by name. Call them through `room.do`. */
-  readonly commands: Commands
+  readonly start: PlainState<State>
+  /**
+   * The functions that can change the state, by name. Call them through `room.do`. One can call another as `this.name(state, ...)`,
+   * whose argument and result TypeScript sees as `any`.
+   */
+  readonly commands: CheckedCommands<State, Commands, Names>
+  /**
+   * Timers, by the name of the command that each one runs. When the returned time has come, the leader runs that command without an
+   * argument, once for each time, even if the leader changes.
+   */
+  readonly timers?: { readonly [Name in keyof NoInfer<Commands>]?: Timer<State> }
+  /**
+   * Mutates `state` like a command. The leader runs it with everybody who is connected, whenever somebody has joined or left. A reload
+   * does not count as leaving.
+   */
+  readonly onPeople?: (state: State, people: readonly ConnectedPerson<Me>[], context: CommandContext) => void
   /** This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the state. */
   readonly me?: Me
   /**
@@ -30,6 +52,21 @@ export interface RoomOptions<State extends object, Commands extends Record<strin
   readonly version?: number
   /** Migrates, in place, a state of the older version `from`. Runs when a tab of this version first leads. */
   readonly upgrade?: (state: State, from: number) => void
+}
+
+export interface RoomOptions<
+  State extends object,
+  Commands extends Record<string, Command<State>>,
+  Me extends object,
+  Names extends PropertyKey = never,
+> extends RoomDefinition<State, Commands, Me, Names> {
+  /**
+   * Called when a command of this page ran again, after `goOn` or a restored backup, and its outcome differs from the one that its caller
+   * received. TypeScript infers its parameter only if it is written after `commands`.
+   */
+  readonly onChangedAnswer?: (change: ChangedAnswer<NoInfer<Commands>>) => void
+  /** Opens the room as a separate person with separate storage, so that one browser can hold several players. Any non-empty name. */
+  readonly as?: string
   /**
    * A room's share link, or '' to create a room. If omitted, the fragment of the page's URL names the room. Required in Node, where a page
    * URL without a fragment opens the room in `folder`, or creates one.
@@ -48,14 +85,31 @@ export interface RoomOptions<State extends object, Commands extends Record<strin
 }
 
 /** A person's presence and id. All tabs of one browser are one person. */
-export type Person<Me> = Frozen<Me> & { readonly id: string; readonly isMe: boolean }
+export type ConnectedPerson<Me> = Frozen<Me> & { readonly id: string }
 
-/** What the room needs before commands can be agreed. A missing leader is reported after one second. */
+/** An entry of `room.people`. */
+export type Person<Me> = ConnectedPerson<Me> & { readonly isMe: boolean }
+
+/** A command whose outcome has changed. `before` and `after` have the form of the results of `Promise.allSettled`. */
+export type ChangedAnswer<Commands> = {
+  readonly [Name in keyof Commands]: {
+    readonly command: Name
+    readonly argument: Commands[Name] extends (state: never, argument: infer Argument, context: never) => unknown ? Argument : never
+    readonly before: PromiseSettledResult<AnswerOf<Commands[Name]>>
+    readonly after: PromiseSettledResult<AnswerOf<Commands[Name]>>
+  }
+}[keyof Commands]
+
+type AnswerOf<Run> = Run extends (...given: never) => infer Answer ? Answer : never
+
+/** What the room needs before commands can be agreed. A missing leader, majority or state is reported after one second. */
 export type Waiting =
   /** There is no majority until some of these people return, or a member calls `goOn`. */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
+  /** This member is still receiving the state. Until then, `state` is `start` or an older state. */
+  | { readonly for: 'state' }
   /** A newer version of the app is in use, or this member has stopped and must be opened again. */
   | { readonly for: 'reload' }
   /** This browser's storage is full or has failed. */
@@ -68,6 +122,8 @@ export interface Room<State, Commands, Me> {
   readonly optimistic: Frozen<State>
   /** The connected people, this user first. */
   readonly people: readonly Person<Me>[]
+  /** This user's entry of `people`. `me.id` is the `by` of their commands. */
+  readonly me: Person<Me>
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
   /**
@@ -86,7 +142,14 @@ export interface Room<State, Commands, Me> {
    */
   goOn(): Promise<void>
   /** Calls `listener` at once and after each change, with a frozen snapshot of the room. Returns a function that unsubscribes. */
-  subscribe(listener: (room: Room<State, Commands, Me>) => void): () => void
+  subscribe(this: void, listener: (room: Room<State, Commands, Me>) => void): () => void
+  /**
+   * The snapshot that listeners receive, which is the same object until something changes. In React:
+   * `useSyncExternalStore(room.subscribe, room.getSnapshot, room.getSnapshot)`.
+   */
+  getSnapshot(this: void): Room<State, Commands, Me>
+  /** The room's clock, in ms since 1970: an estimate of the `now` that a command would get. Use it for countdowns. */
+  now(this: void): number
   /** The share link. Anyone who opens it joins this room. */
   readonly link: string
   /** Leaves the room. Resolves once the other members can continue without this one. */
@@ -103,10 +166,75 @@ export type Doing<Commands> = {
     : never
 }
 
-export type Frozen<T> = T extends object ? { readonly [Key in keyof T]: Frozen<T[Key]> } : T
+/** Deeply read-only. The elements of an array that is no tuple are mapped lazily, so that `T` may be recursive. */
+export type Frozen<T> = T extends string | number | boolean
+  ? T
+  : T extends readonly (infer Element)[]
+    ? Element[] extends T
+      ? readonly Frozen<Element>[]
+      : FrozenFields<T>
+    : T extends object
+      ? FrozenFields<T>
+      : T
 
-export type OpenRoom = <State extends object, Commands extends Record<string, Command<State>>, Me extends object = object>(
-  options: RoomOptions<State, Commands, Me>,
+type FrozenFields<T> = { readonly [Key in keyof T]: Frozen<T[Key]> }
+
+/** `T` with a message in place of each part that is not JSON data. Array elements are mapped lazily, so that `T` may be recursive. */
+type PlainData<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : T extends Date | ReadonlySet<unknown> | ReadonlyMap<unknown, unknown> | ((...given: never) => unknown) | bigint | symbol
+    ? TypeMessage<'The state holds only null, booleans, numbers, strings, arrays and plain objects'>
+    : T extends readonly (infer Element)[]
+      ? readonly PlainData<Element>[]
+      : T extends object
+        ? { readonly [Key in keyof T]: PlainData<T[Key]> }
+        : T
+
+/** No value has this type, so the compiler shows `Text` in its error. */
+type TypeMessage<Text extends string> = { readonly [Key in Text]: never }
+
+type PlainState<State> = State & ([State] extends [PlainData<State>] ? unknown : PlainData<State>)
+
+/** The names of the commands that return a promise. A result of type `any` or `never` is accepted. */
+type AsyncNames<Commands> = {
+  [Name in keyof Commands]: unknown extends AnswerOf<Commands[Name]>
+    ? never
+    : [Extract<AnswerOf<Commands[Name]>, PromiseLike<unknown>>] extends [never]
+      ? never
+      : Name
+}[keyof Commands]
+
+type CheckedCommands<State, Commands, Names extends PropertyKey> = Commands &
+  CallableByThis<State, Names> &
+  ([AsyncNames<Commands>] extends [never] ? unknown : Record<AsyncNames<Commands>, TypeMessage<'A command must be synchronous'>>)
+
+/** Only the names are inferred: `ThisType<Commands>` would make TypeScript settle `Commands` before it has seen them all. */
+type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } &
+  // oxlint-disable-next-line typescript/no-explicit-any -- the other command's types are not known yet
+  ThisType<Record<Names, (state: State, argument?: any, context?: CommandContext) => any>>
+
+export type DefineRoom = <
+  State extends object,
+  Commands extends Record<string, Command<State>>,
+  Me extends object = object,
+  Names extends PropertyKey = keyof Commands,
+>(
+  definition: RoomDefinition<State, Commands, Me, Names>,
+) => RoomDefinition<State, Commands, Me>
+
+/**
+ * Returns `definition` unchanged. It lets TypeScript infer the state, the context and each command's result in a file of its own. Pass
+ * the result to `openRoom` or `testRoom`. A `me` in it gives the type of the presence, and its default.
+ */
+export declare const defineRoom: DefineRoom
+
+export type OpenRoom = <
+  State extends object,
+  Commands extends Record<string, Command<State>>,
+  Me extends object = object,
+  Names extends PropertyKey = keyof Commands,
+>(
+  options: RoomOptions<State, Commands, Me, Names>,
 ) => Promise<Room<State, Commands, Me>>
 
 /**

@@ -28,6 +28,7 @@ export interface RoomView {
   readonly state: unknown
   readonly optimistic: unknown
   readonly people: readonly Readonly<Record<string, unknown>>[]
+  readonly me: Readonly<Record<string, unknown>>
   readonly waiting: Waiting | null
 }
 
@@ -59,17 +60,20 @@ export class RoomViewBuilder {
     this.#options = options
     this.#changed = changed
     const { start } = options
-    this.#view = { state: start, optimistic: start, people: [], waiting: null }
+    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null }
   }
 
   view(): RoomView {
-    const { client, start } = this.#options
+    const { client, start, shown, me: id } = this.#options
     const { replica, proposals } = client
     const state = replica.lastApplied === 0 ? start : replica.agreed
+    const me = shareEqualParts(this.#view.me, Object.freeze({ ...shown.all, id, isMe: true }))
+    const people = shareEqualParts(this.#view.people, this.#people(me))
     const next = {
       state,
       optimistic: this.#optimistic(state, replica, proposals),
-      people: shareEqualParts(this.#view.people, this.#people()),
+      people,
+      me: people.find(({ isMe }) => isMe) ?? me,
       waiting: shareEqualParts(this.#view.waiting, this.#waiting()),
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
@@ -91,7 +95,7 @@ export class RoomViewBuilder {
   }
 
   /** One entry per person, preferring their visible tab. Servers without presence are omitted. */
-  #people(): RoomView['people'] {
+  #people(own: RoomView['me']): RoomView['people'] {
     const { client, me, shown, names } = this.#options
     const { main, routes } = client.host
     const others = new Map<string, PeerTab>()
@@ -100,8 +104,8 @@ export class RoomViewBuilder {
       if (isPerson(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
     }
     if (main !== null) names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    const own = isPerson(client.host.options.device, shown.text) ? [{ ...shown.all, id: me, isMe: true }] : []
-    return [...own, ...[...others].map(([id, peer]) => ({ ...presenceOf(peer), id, isMe: false }))]
+    const listed = [...others].map(([id, peer]) => ({ ...presenceOf(peer), id, isMe: false }))
+    return isPerson(client.host.options.device, shown.text) ? [own, ...listed] : listed
   }
 
   #waiting(): Waiting | null {

@@ -86,6 +86,14 @@ test("TypeScript infers a room's types from its options, and rejects five wrong 
   expect(stdout.match(/^\S+: error/gm)).toEqual([26, 27, 28, 29, 30].map((line) => expect.stringContaining(`room.mts(${line},`)))
 })
 
+test.each(['typescript', '@typescript/native'])('the compiler of %s accepts room-types.ts and finds each mistake in it', async (name) => {
+  const source = readFileSync(join(import.meta.dirname, 'room-types.ts'), 'utf8')
+  writeFileSync(join(folder, 'room-types.mts'), source.replace('../../library/room/types.ts', 'flotilla'))
+  const options = ['--noEmit', '--strict', '--skipLibCheck', '--target', 'es2023', '--module', 'nodenext', 'room-types.mts']
+  const compiler = join(ROOT, 'node_modules', name, 'bin/tsc')
+  await expect(run(process.execPath, [compiler, ...options], { cwd: folder })).resolves.toMatchObject({ stdout: '' })
+})
+
 test('the flotilla command prints its version through npx, and its help', async () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
   const npx = await run('npx', ['--offline', '--no', '--', 'flotilla', '--version'], { cwd: folder, shell })
