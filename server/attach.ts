@@ -3,10 +3,10 @@ import { createServer, type IncomingMessage, type Server as HttpServer } from 'n
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
-import { ROOMS, type IceServer } from '../shared/signaling.ts'
+import { ICE_SERVERS_MAX, readIceServer, ROOMS, type IceServer } from '../shared/signaling.ts'
 import { SERVER_LIMITS } from './signaling/limits.ts'
-import { logNothing } from './log.ts'
-import { pathOf, readLibrary } from './http/static-site.ts'
+import { IF_BUNDLED, logNothing, reasonOf } from './log.ts'
+import { pathOf, readLibrary, type Site } from './http/static-site.ts'
 import type { SignalingHere } from './signaling/virtual-peers.ts'
 import { SocketServer } from './signaling/socket-server.ts'
 import { stripPathPrefix } from './http/listeners.ts'
@@ -14,8 +14,8 @@ import { stripPathPrefix } from './http/listeners.ts'
 const SIGNALING_PATHS = [`${ROOMS}room.js`, `${ROOMS}socket.io/`]
 
 export interface SignalingOptions {
-  /** STUN and TURN servers, for tabs on different networks. None by default, so that no outside server is used. */
-  readonly ice?: readonly IceServer[]
+  /** STUN and TURN servers, for tabs on different networks. At most eight, in the form of `RTCIceServer`. None by default. */
+  readonly ice?: readonly (Omit<IceServer, 'urls'> & { readonly urls: string | readonly string[] })[]
   /** The number of proxies in front of this server that append to X-Forwarded-For. True is one. With too many, clients can forge addresses. */
   readonly trustProxy?: boolean | number
 }
@@ -26,12 +26,13 @@ export interface AttachedSignaling extends SignalingHere {
   close(): Promise<void>
 }
 
-/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. */
-export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false }: SignalingOptions = {}): AttachedSignaling {
+/** Provides WebRTC signaling for rooms, and serves the library at `/flotilla/room.js`. Throws if `ice` is invalid. */
+export function attachSignaling(http: HttpServer, { ice: given = [], trustProxy = false }: SignalingOptions = {}): AttachedSignaling {
+  const ice = checkedIce(given)
   // This inner server never listens. Requests are diverted to it, so neither it nor the app sees the other's requests, in whatever order
   // listeners are added.
   const inner = createServer()
-  const library = readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))
+  const library = findLibrary()
   inner.on('request', (request, response) => library.serve(request, response))
   const socketServer = new SocketServer({ http: inner, limits: SERVER_LIMITS, ice, stun: null, trustProxy, keeper: null, log: logNothing })
   stripPathPrefix(ROOMS, inner)
@@ -58,6 +59,32 @@ export function attachSignaling(http: HttpServer, { ice = [], trustProxy = false
       http.off('upgrade', upgrade)
       return socketServer.close()
     },
+  }
+}
+
+/** Tabs reject the server's whole answer if one ICE server in it is invalid, so they could not join. */
+function checkedIce(given: NonNullable<SignalingOptions['ice']>): readonly IceServer[] {
+  const servers = Array.isArray(given) ? given.map((one) => readIceServer({ ...one, urls: [one?.urls].flat() })) : [null]
+  if (servers.length <= ICE_SERVERS_MAX && servers.every((one) => one !== null)) return servers
+  throw new Error(
+    `\`ice\` must be an array of up to ${ICE_SERVERS_MAX} servers, such as { urls: 'stun:example.org' } or { urls: 'turn:example.org', username, credential }.`,
+  )
+}
+
+/** A bundled server may be deployed without the package's files. Signaling works there too, and bundled pages never request `room.js`. */
+function findLibrary(): Site {
+  try {
+    return readLibrary(join(createRequire(import.meta.url).resolve('flotilla/package.json'), '../dist'))
+  } catch (error) {
+    const text = `${ROOMS}room.js cannot be served, because the files of the flotilla package were not found. ${IF_BUNDLED}`
+    let hasWarned = false
+    return {
+      serve(_request, response) {
+        if (!hasWarned) process.emitWarning(text, { type: 'FlotillaWarning', detail: reasonOf(error) })
+        hasWarned = true
+        response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end(text)
+      },
+    }
   }
 }
 

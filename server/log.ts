@@ -24,3 +24,7 @@ export function createAnonymizer(): (secret: string) => string {
   const salt = randomBytes(16)
   return (secret) => createHash('sha256').update(salt).update(secret).digest('base64url').slice(0, 8)
 }
+
+/** Ends the message for a file or native module of the package that was not found. */
+export const IF_BUNDLED =
+  "If this server is bundled, leave flotilla out of the bundle: serverExternalPackages: ['flotilla'] in Next.js, ssr.external: ['flotilla'] in Vite."

@@ -1,8 +1,9 @@
 /** Reference-counted storage folders for rooms, shared by all members in this process that open the same path. */
 import { resolve } from 'node:path'
 import { systemClock } from '../../shared/adapters/clock.ts'
-import { reasonOf } from '../log.ts'
+import { IF_BUNDLED, reasonOf } from '../log.ts'
 import { Problems } from '../problems.ts'
+import { loadLevelDb } from './leveldb/database.ts'
 import { portsOn, type OpenPorts } from './ports.ts'
 import { KeeperStorage } from './storage.ts'
 
@@ -28,6 +29,11 @@ const closing = new Map<string, Promise<void>>()
 
 export async function useFolder(given: string): Promise<RoomInFolder> {
   const path = resolve(given)
+  try {
+    loadLevelDb()
+  } catch (error) {
+    throw new Error(`The folder ${path} cannot be used: ${reasonOf(error)}. ${IF_BUNDLED}`, { cause: error })
+  }
   await closing.get(path)
   const folder = open.get(path) ?? openFolder(path)
   open.set(path, folder)
