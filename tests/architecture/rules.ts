@@ -93,6 +93,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'client/visualizer': { ours: ['shared', 'client/tab', 'client/ui', ...BELOW_UI], packages: ['svelte', 'valibot'] },
   'client/service-worker.ts': { ours: [], packages: [] },
   'client/main.ts': { ours: ['shared', 'client'], packages: ['svelte'] },
+  'library/vite.ts': { ours: ['library/vite', 'server'], packages: ['node:', 'vite'] },
   library: { ours: ['shared', 'server', 'client/tab', 'client/network'], packages: ['node:'] },
 }
 
@@ -212,7 +213,8 @@ const fileOf = ({ target }: Import): readonly string[] => ('file' in target ? [t
 function bannedWords({ path, words }: Source): readonly string[] {
   // Declaration files describe third-party code.
   if (path.endsWith('.d.ts') || isUnder(path, 'shared/adapters')) return []
-  const rules = BANNED_WORDS.filter(({ under }) => isUnder(path, under))
+  // Vite plug-ins are default exports by convention.
+  const rules = path === 'library/vite.ts' ? [] : BANNED_WORDS.filter(({ under }) => isUnder(path, under))
   return words.flatMap(({ word, line }) =>
     rules.filter((rule) => rule.words.includes(word)).map(({ why }) => `${path}:${line()}: ${word} is not allowed here: ${why}`),
   )

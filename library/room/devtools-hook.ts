@@ -1,0 +1,16 @@
+/** The hook through which `flotilla/vite` observes rooms in development, so that `room.js` need not contain that code. */
+import type { unpack } from '../../shared/wire/msgpack.ts'
+import type { RoomClientApi } from './view.ts'
+
+export type Unpack = typeof unpack
+
+export interface Devtools {
+  /** True while Vite applies a hot update, and shortly afterwards. */
+  readonly isUpdating: boolean
+  /** Called after each change of a member. `me` is its person id, and `unpack` decodes the arguments in its history. */
+  changed(client: RoomClientApi, me: string, unpack: Unpack): void
+}
+
+export type DevtoolsGlobal = typeof globalThis & { flotillaDevtools?: Devtools }
+
+export const devtools = (): Devtools | undefined => (globalThis as DevtoolsGlobal).flotillaDevtools
