@@ -4,10 +4,12 @@ import { SETTINGS } from '../../shared/host/settings.ts'
 import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { Opening, OpenLink } from '../../shared/supervisor/connect.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
+import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { trackAnswers, type AnswerListener } from './changed-answer.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
@@ -48,20 +50,23 @@ export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOpt
   const { ports, notes, server } = place
   const { clock, registry } = ports
   checkOptions(options)
-  const { version = 1, commands, upgrade } = options
-  const rules: Rules = { version, commands, upgrade, wall: () => clock.wall() }
+  const { version = 1, commands, upgrade, onChangedAnswer } = options
+  const rules: Rules & AnswerListener = { version, commands, upgrade, onChangedAnswer, wall: () => clock.wall() }
   const replication = replicationOf(rules.version, REPLICA)
   const [start, shown] = [plain(options.start, 'start'), new Presence(options.me ?? {})]
   const secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
   const { id: me } = await registry.person()
   let handle: RoomHandle | null = null
+  let answers: AnswerTracker | null = null
   const opened = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
     const notify = (): void => {
       handle?.changed()
+      answers?.check()
       changed?.()
     }
     return new ClusterClient(given, roomRecoveryStrategy(replication, rules, me), { changed: notify }).begin()
   })
+  answers = trackAnswers(opened, rules)
   let hasLeft = false
   const end = (): Promise<void> => {
     hasLeft = true
@@ -79,6 +84,7 @@ export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOpt
     clock,
     names: new KnownPeople(notes, opened.room),
     link,
+    submit: (bytes) => answers.submit(bytes),
     leave: end,
   })
   clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))

@@ -3,6 +3,7 @@ import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'
+import { errorOf } from '../../shared/room/errors.ts'
 import { call, type Rules } from '../../shared/room/room-replica.ts'
 import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
 import type { KnownPeople } from './known-people.ts'
@@ -24,6 +25,8 @@ export interface RoomHandleOptions {
   /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: Presence
+  /** Submits a command of the app. Unlike `client.submit`, it delivers an error's fields and tracks the answer. */
+  submit(this: void, bytes: Uint8Array): Promise<RoomAnswer>
   leave(this: void): Promise<void>
 }
 
@@ -133,9 +136,9 @@ export class RoomHandle {
         `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
       )
     if (client.replica.lastApplied > 0) this.#dryRun(name, argument)
-    const [isRefused, answer] = await client.submit(bytes)
-    if (isRefused === 1) throw new Error(answer)
-    return answer
+    const answer = await this.#options.submit(bytes)
+    if (answer[0] === 1) throw errorOf(answer)
+    return answer[1]
   }
 
   /**

@@ -84,9 +84,10 @@ export class AnswerTracker {
     for (const { id, name, answer } of records.slice(from)) {
       const tracked = this.#byId.get(id)
       if (tracked === undefined) continue
-      if (answer !== undefined) this.#latest.set(tracked, answer)
-      // The result in the session table is that of a filler.
-      else if (name === '') this.#latest.delete(tracked)
+      // A filler's result in the session table is not the command's. Inserting again puts the reports in the order of the log.
+      const latest = answer ?? (name === '' ? undefined : this.#latest.get(tracked))
+      this.#latest.delete(tracked)
+      if (latest !== undefined) this.#latest.set(tracked, latest)
     }
     this.#records = records
     this.#lastRecord = records.at(-1)

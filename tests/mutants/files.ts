@@ -48,6 +48,7 @@ export const FILES = {
   lastWriter: 'shared/list/last-writer.ts',
   order: 'shared/list/order.ts',
   history: 'shared/list/history.ts',
+  roomHistory: 'shared/room/history.ts',
   listSnapshot: 'shared/list/snapshot.ts',
   wasApplied: 'shared/list/was-applied.ts',
   autopilot: 'shared/autopilot/autopilot.ts',

@@ -1,6 +1,6 @@
 /** Rooms under forced new clusters and restored or emptied storage. */
 import { expect, test } from 'vitest'
-import { NONE_LOST } from './room/invariants.ts'
+import { ANSWERS_HOLD, NONE_LOST } from './room/invariants.ts'
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { searchRecovery } from './room.ts'
 import { COUNTS } from './full-stack.ts'
@@ -14,11 +14,13 @@ test('O5: members of a room never diverge or lose a command that one of them has
   const results = await searchRecovery([], 1, COUNTS.counted)
   expect(results.filter(({ violation }) => violation !== null)).toEqual([])
   expect(results.some(({ clusters, restored, owed }) => clusters > 2 && restored > 0 && owed > 20)).toBe(true)
+  expect(results.some(({ changedAnswers }) => changedAnswers > 0)).toBe(true)
 })
 
 test.each<[string, string, readonly Patch[]]>([
   ['a forced cluster begins with a state and no commands', NONE_LOST, [NO_HISTORY, NO_TAIL]],
   ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY]],
+  ['snapshots have no answers', ANSWERS_HOLD, [inFile('roomHistory')('answer === undefined ?', 'true ?', 'snapshot')]],
   [
     'a session is settled in only one of several copies',
     'all members end in one cluster with one state',

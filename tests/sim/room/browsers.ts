@@ -4,6 +4,7 @@ import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
 import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
+import { AnswerTracker } from '../../../shared/room/answer-tracker.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../../shared/room/recovery-strategy.ts'
@@ -11,7 +12,7 @@ import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { SimPage } from '../../../shared/sim/page.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
 import { addCommand, COMMANDS, counterOf, START } from './counter.ts'
-import { CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
+import { AnswerChecker, CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
 
 export const UNIQUE_ANSWERS = 'no two answers are the same number'
 
@@ -22,6 +23,8 @@ const WAITING_MAX = 20
 export class RoomBrowsers extends Browsers {
   readonly answers = new Set<unknown>()
   readonly commands = new CommandChecker(this.simulation, this.machines, () => this.#replicaWith(() => 0))
+  readonly heldAnswers = new AnswerChecker(this.simulation)
+  readonly #trackers = new WeakMap<SimPage, AnswerTracker>()
   readonly #divergence = new DivergenceChecker(this.simulation)
   readonly #clients = new WeakMap<SimPage, ClusterClient<RoomAnswer, RoomReplica>>()
   /** The commands whose callers are still waiting. */
@@ -49,7 +52,10 @@ export class RoomBrowsers extends Browsers {
       const id = `c${++this.#submitted}`
       this.simulation.trace(page.name, `gives ${id} as ${client.proposals.session}.${client.proposals.nextSeq}`)
       this.#unanswered.set(id, page)
-      void client.submit(addCommand(id)).then((answer) => this.#answered(page, id, answer))
+      void this.#trackers
+        .get(page)!
+        .submit(addCommand(id))
+        .then((answer) => this.#answered(page, id, answer))
     })
   }
 
@@ -79,6 +85,7 @@ export class RoomBrowsers extends Browsers {
 
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
     super.changed(page, nodes)
+    this.#trackers.get(page)?.check()
     this.commands.handleState(page, counterOf(this.clientOf(page)?.replica))
   }
 
@@ -100,7 +107,15 @@ export class RoomBrowsers extends Browsers {
     page.load(
       (changed) =>
         new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), { changed }).begin(),
-      (client) => this.#clients.set(page, client),
+      (client) => {
+        this.#clients.set(page, client)
+        this.#trackers.set(
+          page,
+          new AnswerTracker({ client }, ({ argument }, before, after) =>
+            this.heldAnswers.handleChange(page, String(argument), before, after),
+          ),
+        )
+      },
     )
   }
 
@@ -115,7 +130,9 @@ export class RoomBrowsers extends Browsers {
     this.simulation.after(COMPARE_EVERY, () => this.#compareStates())
   }
 
-  #answered(page: SimPage, id: string, [isRefused, answer]: RoomAnswer): void {
+  #answered(page: SimPage, id: string, given: RoomAnswer): void {
+    const [isRefused, answer] = given
+    this.heldAnswers.handleAnswer(page, id, given)
     this.#unanswered.delete(id)
     if (isRefused === 1) return
     if (this.answers.has(answer)) this.simulation.fail(UNIQUE_ANSWERS, `${page.name} was given ${String(answer)}, too`)

@@ -6,14 +6,16 @@ import type { RoomReplica, Rules } from '../../../shared/room/room-replica.ts'
 export interface Counter {
   count: number
   readonly runs: Record<string, number>
+  /** What the command with each id returned. */
+  readonly answers: Record<string, number>
 }
 
-export const START = plain<Counter>({ count: 0, runs: {} }, 'start')
+export const START = plain<Counter>({ count: 0, runs: {}, answers: {} }, 'start')
 
 export const COMMANDS: Rules['commands'] = {
   add(state: Counter, id: string) {
     state.runs[id] = (state.runs[id] ?? 0) + 1
-    return ++state.count
+    return (state.answers[id] = ++state.count)
   },
 }
 

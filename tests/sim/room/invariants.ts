@@ -1,7 +1,8 @@
-/** The two invariants of every room simulation: members do not diverge, and no agreed command is lost or run twice. */
+/** The invariants of room simulations: members do not diverge, no agreed command is lost or run twice, and callers know their answers. */
 import type { Millis } from '../../../shared/host/ports.ts'
 import { replayLog, agreedLog, storedLog, type StoredLog } from '../../../shared/supervisor/stored-log.ts'
 import type { RoomReplica } from '../../../shared/room/room-replica.ts'
+import type { RoomAnswer } from '../../../shared/room/payload.ts'
 import { replay, type Replayed } from '../../../shared/wire/journal-replay.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
@@ -11,6 +12,8 @@ import { counterOf, type Counter } from './counter.ts'
 const SAME_STATE = 'connected members that have applied the same index have the same state'
 export const NONE_LOST = 'every agreed command that a member still has is run in the final state'
 const RUN_ONCE = 'no command is run twice in one state'
+export const ANSWERS_HOLD = 'every answer that a caller holds is the final one, or was reported as changed'
+const REAL_CHANGES = 'a reported change leads from the answer that the caller holds to another one'
 
 /** How long connected members may differ after a restore. A leader has to be elected and reach them first. */
 const DETECTED_WITHIN: Millis = 10_000
@@ -138,5 +141,41 @@ export class CommandChecker {
       for (const id of Object.keys(counterOf(replayLog(this.#empty(), logOf(read.value))).runs)) ids.add(id)
     }
     return ids
+  }
+}
+
+/** Checks that each open page knows the final answer to each of its commands (O10). */
+export class AnswerChecker {
+  /** How many changes were reported. */
+  changes = 0
+  readonly #simulation: Simulation
+  readonly #held = new Map<string, { readonly page: SimPage; readonly answer: RoomAnswer }>()
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
+  }
+
+  handleAnswer(page: SimPage, id: string, answer: RoomAnswer): void {
+    this.#held.set(id, { page, answer })
+  }
+
+  handleChange(page: SimPage, id: string, before: RoomAnswer, after: RoomAnswer): void {
+    const held = this.#held.get(id)
+    const isReal = held?.page === page && held.answer[1] === before[1] && before[1] !== after[1]
+    if (!isReal)
+      this.#simulation.fail(
+        REAL_CHANGES,
+        `${page.name} holds ${JSON.stringify(held?.answer)} for ${id}: ${JSON.stringify([before, after])}`,
+      )
+    this.#held.set(id, { page, answer: after })
+    this.changes++
+  }
+
+  /** A command that is missing from the state is left to `CommandChecker`. */
+  checkFinal({ answers }: Readonly<Counter>): void {
+    for (const [id, { page, answer }] of this.#held) {
+      if (page.isAlive && answers[id] !== undefined && answers[id] !== answer[1])
+        this.#simulation.fail(ANSWERS_HOLD, `${page.name} holds ${JSON.stringify(answer)} for ${id}, whose answer is ${answers[id]}`)
+    }
   }
 }

@@ -17,6 +17,7 @@ export interface RoomRecoveryResult extends Pick<RunResult, 'seed' | 'violation'
   readonly restored: number
   /** How many commands the final state had to contain. */
   readonly owed: number
+  readonly changedAnswers: number
 }
 
 const BUDGET = 400_000
@@ -42,7 +43,8 @@ export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: numb
   await simulation.run(simulation.now + FAULTS_FOR)
   await checkReconciliation(browsers)
   const { violation, steps } = simulation
-  return { seed, violation, steps, clusters: browsers.clusters, restored: browsers.restored, owed: browsers.commands.owed.length }
+  const { clusters, restored, commands, heldAnswers } = browsers
+  return { seed, violation, steps, clusters, restored, owed: commands.owed.length, changedAnswers: heldAnswers.changes }
 }
 
 class RoomFaults {
@@ -149,7 +151,9 @@ async function checkReconciliation(browsers: RoomBrowsers): Promise<void> {
   const hasRoom = browsers.pages.some((page) => (browsers.clientOf(page)?.replica.lastApplied ?? 0) > 0)
   if (hasRoom && !areReconciled(browsers)) simulation.fail('all members end in one cluster with one state', describe(browsers))
   if (hasRoom && browsers.unanswered.length > 0) simulation.fail('every caller gets an answer', browsers.unanswered.join())
-  browsers.commands.checkFinal(counterOf(browsers.clientOf(browsers.pages[0]!)?.replica))
+  const final = counterOf(browsers.clientOf(browsers.pages[0]!)?.replica)
+  browsers.commands.checkFinal(final)
+  browsers.heldAnswers.checkFinal(final)
 }
 
 /** Reloads stopped pages. A page whose storage was restored asks for a reload, and a member with a folder restarts by itself (O9). */

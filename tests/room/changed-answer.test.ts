@@ -1,0 +1,90 @@
+/** What callers of `room.do` get and are told, with real members on a simulated clock and network. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { openRoomIn, type RoomClient, type RoomEnvironment } from '../../library/room/open.ts'
+import type { UntypedRoomOptions } from '../../library/room/options.ts'
+import type { ChangedAnswer, Room } from '../../library/room/types.ts'
+import { Machine } from '../supervisor/machine.ts'
+import { Rooms } from './rooms.ts'
+
+interface Seats {
+  readonly seats: Record<string, string>
+}
+
+const start: Seats = { seats: {} }
+const commands = {
+  take(state: Seats, [seat, name]: readonly [string, string]): string {
+    const owner = state.seats[seat]
+    if (owner !== undefined) throw Object.assign(new Error('That seat is taken.'), { name: 'SeatTaken', owner, seats: state.seats })
+    return (state.seats[seat] = name)
+  },
+}
+
+interface Member {
+  readonly room: Room<Seats, typeof commands, object>
+  readonly client: RoomClient
+  /** Each reported change, and the seats that the room showed at that moment. */
+  readonly reports: (readonly [ChangedAnswer<typeof commands>, Seats['seats']])[]
+}
+
+async function settle<T>(rooms: Rooms, promise: Promise<T>): Promise<T> {
+  let isSettled = false
+  void Promise.allSettled([promise]).then(() => (isSettled = true))
+  await rooms.until(() => isSettled)
+  return promise
+}
+
+async function openMember(rooms: Rooms, browser: Machine, name: string): Promise<Member> {
+  const { clock, net } = rooms.first
+  let [ids, client] = [0, null as RoomClient | null]
+  const ports = { ...browser.options(name), clock, transport: net.open(name), randomId: () => `${name}-${++ids}` }
+  const open: RoomEnvironment['open'] = async ({ replication }, begin) => {
+    client = await begin({ ...ports, replication })
+    return { room: ports.room, client, leave: async () => {} }
+  }
+  const reports: Member['reports'] = []
+  const onChangedAnswer = (change: ChangedAnswer<typeof commands>): void => void reports.push([change, room.state.seats])
+  const options = { start, commands, onChangedAnswer } as unknown as UntypedRoomOptions
+  const opening = openRoomIn({ ports, notes: new Map(), server: '', secret: name, linkTo: () => '', open }, options)
+  const room = (await settle(rooms, opening)) as unknown as Member['room']
+  return { room, client: client!, reports }
+}
+
+async function openBoth(): Promise<{ readonly rooms: Rooms; readonly ann: Member; readonly ben: Member }> {
+  // There is no signaling server, of which `openRoom` warns.
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const rooms = await Rooms.begin(start, { commands })
+  const [ann, ben] = [await openMember(rooms, rooms.first, 'ann'), await openMember(rooms, new Machine(), 'ben')]
+  await rooms.until(() => ben.client.status.voters.length === 2 && ann.client.status.role === 'leader')
+  return { rooms, ann, ben }
+}
+
+test("O2: the leader and a follower both get an error's name and fields, and a stack that names the caller", async () => {
+  const { rooms, ann, ben } = await openBoth()
+  await settle(rooms, ann.room.do.take(['1', 'Ann']))
+  for (const { room } of [ann, ben]) {
+    const takeFirstSeat = async (): Promise<void> => void (await room.do.take(['1', 'Ben']))
+    const stack: unknown = expect.stringContaining('takeFirstSeat')
+    const expected = { name: 'SeatTaken', message: 'That seat is taken.', owner: 'Ann', seats: { 1: 'Ann' }, stack }
+    await expect(settle(rooms, takeFirstSeat())).rejects.toMatchObject(expected)
+  }
+})
+
+test('O10: when both sides got the same seat after goOn, the one that loses it is told once, and only about that seat', async () => {
+  const { rooms, ann, ben } = await openBoth()
+  ben.client.host.options.transport.cut(['ann'])
+  await rooms.until(() => ben.client.canForceNewCluster)
+  await settle(rooms, ben.room.goOn())
+  for (const [name, { room }] of Object.entries({ Ann: ann, Ben: ben })) {
+    expect(await settle(rooms, room.do.take(['1', name]))).toBe(name)
+    expect(await settle(rooms, room.do.take([name, name]))).toBe(name)
+  }
+  ben.client.host.options.transport.heal()
+  await rooms.until(() => [ann, ben].every(({ room }) => Object.keys(room.state.seats).length === 3))
+  await rooms.pass(10_000)
+  const { seats } = ann.room.state
+  const [winner, loser, name] = seats['1'] === 'Ann' ? [ann, ben, 'Ben'] : [ben, ann, 'Ann']
+  const after = { status: 'rejected', reason: expect.objectContaining({ name: 'SeatTaken', owner: seats['1'] }) }
+  expect(loser.reports).toEqual([[{ command: 'take', argument: ['1', name], before: { status: 'fulfilled', value: name }, after }, seats]])
+  expect(winner.reports).toEqual([])
+})
