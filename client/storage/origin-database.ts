@@ -37,11 +37,14 @@ const VERSION = 1
 
 export class OriginDatabase {
   readonly #factory: IDBFactory
+  readonly #name: string
   readonly notes: BucketNotes
   readonly unloadOutbox: UnloadOutbox
   #connection: Promise<IDBPDatabase<OriginSchema>> | null = null
 
-  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new UnloadOutbox()) {
+  /** `scope` is that of `portsOfBrowser`. */
+  constructor(factory: IDBFactory = indexedDB, notes = new BucketNotes(), unloadOutbox = new UnloadOutbox(), scope = '') {
+    this.#name = NAME + scope
     this.#factory = factory
     this.unloadOutbox = unloadOutbox
     this.notes = notes
@@ -107,7 +110,7 @@ export class OriginDatabase {
       isNew = true
       upgrade(database)
     }
-    const connection = openOrCreate(this.#factory, NAME, VERSION, make).then(async (database) => {
+    const connection = openOrCreate(this.#factory, this.#name, VERSION, make).then(async (database) => {
       if (isNew) await restore(database, await this.notes.all().catch(() => []))
       const forget = (): void => {
         if (this.#connection === connection) this.#connection = null

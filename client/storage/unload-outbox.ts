@@ -3,9 +3,6 @@
  * when the call returns. The commands stay there until they are settled.
  */
 
-/** The key prefix, followed by `room:session:seq`. */
-const KEY = 'flotilla-unsent:'
-
 export interface UnsentCommand {
   readonly session: string
   readonly seq: number
@@ -14,12 +11,15 @@ export interface UnsentCommand {
 
 export class UnloadOutbox {
   readonly #storage: Storage | null
+  /** The key prefix, followed by `room:session:seq`. */
+  readonly #prefix: string
   /** Commands that are not known to be stored in the database, by key. */
   readonly #unconfirmed = new Map<string, Uint8Array>()
   #isLeaving = false
 
-  /** `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable. */
-  constructor(page: EventTarget | null = globalThis.window ?? null, storage = storageOf()) {
+  /** `page` is the source of `pagehide` and `pageshow` events. `page` and `storage` are null where they are unavailable. `scope` is that of `portsOfBrowser`. */
+  constructor(page: EventTarget | null = globalThis.window ?? null, storage = storageOf(), scope = '') {
+    this.#prefix = `flotilla-unsent${scope}:`
     this.#storage = storage
     const leave = (): void => {
       this.#isLeaving = true
@@ -31,27 +31,27 @@ export class UnloadOutbox {
 
   /** Tracks a command that could be lost with the page, until `untrack` is called. The caller must not modify the bytes. */
   track(room: string, session: string, seq: number, command: Uint8Array): void {
-    const key = keyOf(room, session, seq)
+    const key = this.#keyOf(room, session, seq)
     this.#unconfirmed.set(key, command)
     if (this.#isLeaving) this.#write(key, command)
   }
 
   untrack(room: string, session: string, seq: number): void {
-    const key = keyOf(room, session, seq)
+    const key = this.#keyOf(room, session, seq)
     if (this.#unconfirmed.delete(key)) this.#storage?.removeItem(key)
   }
 
   of(room: string): readonly UnsentCommand[] {
-    return this.#keys(`${KEY}${room}:`).map((key) => {
+    return this.#keys(`${this.#prefix}${room}:`).map((key) => {
       const at = key.lastIndexOf(':')
       const command = Uint8Array.from(this.#storage?.getItem(key) ?? '', (letter) => letter.charCodeAt(0))
-      return { session: key.slice(KEY.length + room.length + 1, at), seq: Number(key.slice(at + 1)), command }
+      return { session: key.slice(this.#prefix.length + room.length + 1, at), seq: Number(key.slice(at + 1)), command }
     })
   }
 
   /** Deletes all commands of a room, or those of one session up to a sequence number. */
   forget(room: string, session: string | null = null, upTo = Infinity): void {
-    const prefix = session === null ? `${KEY}${room}:` : `${KEY}${room}:${session}:`
+    const prefix = session === null ? `${this.#prefix}${room}:` : `${this.#prefix}${room}:${session}:`
     const matches = (key: string): boolean => key.startsWith(prefix) && (session === null || seqOf(key) <= upTo)
     for (const key of [...this.#unconfirmed.keys()].filter(matches)) this.#unconfirmed.delete(key)
     for (const key of this.#keys(prefix).filter(matches)) this.#storage?.removeItem(key)
@@ -65,12 +65,15 @@ export class UnloadOutbox {
     }
   }
 
+  #keyOf(room: string, session: string, seq: number): string {
+    return `${this.#prefix}${room}:${session}:${seq}`
+  }
+
   #keys(prefix: string): readonly string[] {
     return this.#storage === null ? [] : Object.keys(this.#storage).filter((key) => key.startsWith(prefix))
   }
 }
 
-const keyOf = (room: string, session: string, seq: number): string => `${KEY}${room}:${session}:${seq}`
 const seqOf = (key: string): number => Number(key.slice(key.lastIndexOf(':') + 1))
 
 /** Null if the page may not use localStorage. */

@@ -8,7 +8,9 @@ import type { Ports } from './ports.ts'
 import type { Device } from '../../shared/wire/hello.ts'
 
 interface OpeningInTab
-  extends Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>, Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'shows'> {
+  extends
+    Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>,
+    Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'> {
   readonly openMesh: OpenMesh
 }
 

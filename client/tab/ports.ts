@@ -1,10 +1,12 @@
 /** What the nodes of a page need from this browser: clock, disk, locks and stored data. */
+import { BucketNotes } from '../storage/bucket-metadata.ts'
 import { journalDisk } from '../storage/journal.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { OriginDatabase } from '../storage/origin-database.ts'
 import { DatabaseOutbox } from '../storage/outbox.ts'
 import { DatabaseRegistry } from '../storage/registry.ts'
+import { UnloadOutbox } from '../storage/unload-outbox.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { TabClock } from '../../shared/adapters/clock.ts'
 import { WebLocks } from './locks.ts'
@@ -13,10 +15,15 @@ export interface Ports extends SupervisorPorts {
   readonly clock: TabClock
 }
 
-/** Call once per page. */
-export function portsOfBrowser(clock: TabClock): Ports {
+/**
+ * Call once per page and scope. A `scope` other than '' has its own identity and stored data, like another browser profile. It becomes part
+ * of storage keys, and must contain no colon.
+ */
+export function portsOfBrowser(clock: TabClock, scope = ''): Ports {
   if (!mayStore()) return portsInMemory(clock)
-  const database = new OriginDatabase()
+  // The notes in buckets belong to the default scope. A new database would restore that scope's nodes from them.
+  const notes = new BucketNotes(scope === '' ? undefined : null)
+  const database = new OriginDatabase(indexedDB, notes, new UnloadOutbox(undefined, undefined, scope), scope)
   return {
     clock,
     disk: journalDisk(),
@@ -24,7 +31,7 @@ export function portsOfBrowser(clock: TabClock): Ports {
     outbox: new DatabaseOutbox(database),
     locks: new WebLocks(),
     randomId,
-    remembered: tabMemory(),
+    remembered: tabMemory(scope),
   }
 }
 
@@ -51,8 +58,8 @@ export function withMemoryStorage<B extends SupervisorPorts>(browser: B): B {
 }
 
 /** sessionStorage survives a reload of the tab, and is copied when the tab is duplicated. */
-function tabMemory(): SupervisorPorts['remembered'] {
-  const key = (room: string): string => `flotilla:node:${room}`
+function tabMemory(scope: string): SupervisorPorts['remembered'] {
+  const key = (room: string): string => `flotilla:node${scope}:${room}`
   return {
     get: (room) => sessionStorage.getItem(key(room)),
     set: (room, node) => (node === null ? sessionStorage.removeItem(key(room)) : sessionStorage.setItem(key(room), node)),

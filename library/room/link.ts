@@ -14,23 +14,67 @@ export function secretIn(link: string | undefined): string | null {
   throw new Error(`The address ends in "${text}", which is no room. If the page uses it for something else, give openRoom a \`link\`.`)
 }
 
-export function linkTo(secret: string): string {
-  return new URL(`#${secret}`, location.href).href
+/** The page's URL with this secret, and without the query parameter `as` if that names the person. */
+export function linkTo(secret: string, as = ''): string {
+  // The full URL, because a bare fragment would resolve against the page's <base>.
+  const url = new URL(`#${secret}`, location.href)
+  if (as !== '' && url.searchParams.get('as') === as) url.searchParams.delete('as')
+  return url.href
 }
 
+/** The rooms that were opened from the page's URL and are still open. The URL shows the last. */
+const pins = new Set<{ readonly secret: string }>()
+/** The URL to which a router navigated before the secret was put back. */
+let routedTo = ''
+let timer: ReturnType<typeof setTimeout> | undefined
+let isWatching = false
+
 /**
- * Pins the room's secret in the page's URL, also after in-page navigation. If the user enters another room's link, the page reloads.
+ * Keeps the room's secret in the page's URL, also after in-page navigation. If the user enters another room's link, the page reloads.
  * Returns a function that stops this.
  */
 export function pinSecretInUrl(secret: string): () => void {
-  // The full URL, because a bare fragment would resolve against the page's <base>.
-  const writeSecret = (): void => history.replaceState(history.state, '', linkTo(secret))
-  const changed = (): void => {
-    const other = location.hash.slice(1)
-    if (isSecret(other) && other !== secret) location.reload()
-    else writeSecret()
+  const [pin, { pathname }] = [{ secret }, location]
+  if (!isWatching) watchUrl()
+  isWatching = true
+  pins.add(pin)
+  writeSecret(secret)
+  return () => {
+    pins.delete(pin)
+    // An app that routes to another page and then leaves expects the router's URL, from which `openRoom` creates a new room.
+    if (pins.size === 0 && location.pathname !== pathname && location.href === `${routedTo.split('#')[0]}#${secret}`)
+      history.replaceState(history.state, '', routedTo)
   }
-  writeSecret()
-  addEventListener('hashchange', changed)
-  return () => removeEventListener('hashchange', changed)
+}
+
+const writeSecret = (secret: string): void => history.replaceState(history.state, '', linkTo(secret))
+const pinnedSecret = (): string | undefined => [...pins].at(-1)?.secret
+const urlHasSecret = (): boolean => isSecret(location.hash.slice(1))
+
+function watchUrl(): void {
+  const restore = (): void => {
+    const secret = pinnedSecret()
+    if (secret === undefined || urlHasSecret()) return
+    routedTo = location.href
+    writeSecret(secret)
+  }
+  // Deferred, so that an app can still get a new room by removing the fragment and at once reloading or calling `openRoom`.
+  const restoreSoon = (): void => {
+    clearTimeout(timer)
+    timer = setTimeout(restore)
+  }
+  addEventListener('beforeunload', () => clearTimeout(timer))
+  addEventListener('popstate', restoreSoon)
+  addEventListener('hashchange', () => {
+    if (pins.size > 0 && urlHasSecret() && location.hash !== `#${pinnedSecret()}`) location.reload()
+    else restore()
+  })
+  // These methods fire no event, and not every browser has the Navigation API.
+  for (const method of ['pushState', 'replaceState'] as const) {
+    const original = history[method].bind(history)
+    history[method] = (...given) => {
+      original(...given)
+      restoreSoon()
+    }
+  }
 }

@@ -2,7 +2,7 @@
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
-import type { RoomClient } from './open.ts'
+import { inheritCommands, type RoomClient } from './open.ts'
 
 export type StartMember = (storage: OpenPorts, onFailure: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
 
@@ -56,10 +56,7 @@ export class NodeMember {
     const stopped = this.#member
     await stopped.close(0)
     this.#member = await this.#start(folder.opening, this.#handleFailure)
-    const { proposals, replica, host } = this.client
-    proposals.inherit(stopped.client.proposals)
-    proposals.restored(replica, host.options.clock.now())
-    host.propose()
+    inheritCommands(this.client, stopped.client)
     this.#member.forceWhenPossible()
   }
 }

@@ -7,42 +7,69 @@ import { openInTab } from '../../client/tab/open-in-tab.ts'
 import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
 import { linkTo, pinSecretInUrl, secretIn } from './link.ts'
 import { forgetUnused, notesOfPage } from './room-metadata.ts'
-import { openRoomIn, type RoomEnvironment } from './open.ts'
-import type { UntypedRoomOptions } from './options.ts'
+import { RoomMember, type RoomEnvironment } from './open.ts'
+import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import type { UntypedRoom } from './room-handle.ts'
 import { serverOfPage } from './server-address.ts'
 import type { OpenRoom } from './types.ts'
 
-/** Shared by all rooms of this page. */
-let portsOfPage: Ports | null = null
+let clock: TabClock | undefined
+/** By scope. Shared by all rooms of this page. */
+const portsByScope = new Map<string, Ports>()
+/** The page's members, by scope, server and secret. */
+const members = new Map<string, RoomMember>()
+/** Calls of `openRoom` take turns until they have a member, so that a second call finds the room that the first one creates. */
+let queue: Promise<unknown> = Promise.resolve()
 
 export const openRoom: OpenRoom = (options) => open(options as unknown as UntypedRoomOptions) as Promise<never>
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
+  checkOptions(options)
   // In a browser `server` can only be a URL: in-process signaling exists only in Node.
-  const signalingUrl = serverOfPage(options.server as string | undefined)
-  const earlySocket = openEarlySocket(signalingUrl)
-  const ports = (portsOfPage ??= portsOfBrowser(new TabClock(pageSources(() => new ClockWorker()))))
-  const meshOptions = { signalingUrl, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket) }
-  const place: RoomEnvironment = {
+  const server = serverOfPage(options.server as string | undefined)
+  // The attribute is set by the players page of `flotilla/vite`.
+  const as = options.as ?? frameElement?.getAttribute('data-flotilla-as') ?? ''
+  const scope = as && `@${encodeURIComponent(as.toWellFormed())}`
+  const keyOf = (secret: string | null): string => `${scope} ${server} ${secret}`
+  const secretAtCall = secretIn(options.link)
+  const turn = queue.then(async () => {
+    const secret = secretAtCall ?? secretIn(options.link)
+    const known = members.get(keyOf(secret))
+    const member = known ?? (await RoomMember.open(environmentOf(server, scope, as, secret), options))
+    const key = keyOf(member.secret)
+    members.set(key, member)
+    if (known === undefined) member.onLeave.push(() => members.delete(key))
+    if (options.link === undefined) member.onLeave.push(pinSecretInUrl(member.secret))
+    return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options))] as const
+  })
+  queue = turn.catch(() => {})
+  const [member, handle] = await turn
+  const room = await member.whenReady(handle, options.start)
+  void forgetUnused(portsOf).catch(() => {}) // Retried when the next room is opened.
+  return room
+}
+
+function portsOf(scope: string): Ports {
+  clock ??= new TabClock(pageSources(() => new ClockWorker()))
+  if (!portsByScope.has(scope)) portsByScope.set(scope, portsOfBrowser(clock, scope))
+  return portsByScope.get(scope)!
+}
+
+function environmentOf(server: string, scope: string, as: string, secret: string | null): RoomEnvironment {
+  const ports = portsOf(scope)
+  let unusedSocket = openEarlySocket(server)
+  return {
     ports,
-    notes: notesOfPage,
-    server: signalingUrl,
-    secret: secretIn(options.link),
-    linkTo,
+    notes: notesOfPage(scope),
+    server,
+    secret,
+    linkTo: (named) => linkTo(named, as),
     async open(about, begin) {
-      const unpin = options.link === undefined ? pinSecretInUrl(about.secret) : () => {}
-      const opened = await openInTab(ports, { ...meshOptions, ...about }, (given) => begin(given))
-      return {
-        ...opened,
-        async leave() {
-          unpin()
-          opened.leave()
-        },
-      }
+      const earlySocket = unusedSocket
+      unusedSocket = null
+      const mesh = { signalingUrl: server, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket) }
+      const opened = await openInTab(ports, { ...mesh, ...about }, (given) => begin(given))
+      return { ...opened, leave: async () => opened.leave() }
     },
   }
-  const room = await openRoomIn(place, options)
-  void forgetUnused(ports).catch(() => {}) // Retried when the next room is opened.
-  return room
 }

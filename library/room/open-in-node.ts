@@ -21,6 +21,9 @@ export const openRoom: OpenRoom = (options) => open(options as unknown as Untype
 
 async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const { link = '', server = ROOMS, folder } = options
+  // Without a folder, every call is another person anyway.
+  if (folder !== undefined && (options.as ?? null) !== null)
+    throw new Error('In Node, the `folder` is the person. Give each its own, without `as`.')
   const { page, secret } = readAddress(link)
   const url = typeof server === 'string' ? serverFolder(server, page) : page
   const { opening, latest, note, close } = folder === undefined ? inMemory(secret === null) : await inFolder(folder)

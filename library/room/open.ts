@@ -1,4 +1,4 @@
-/** Opens or creates a room. Shared by the browser and Node entry points. */
+/** Runs one member of a room, on which each call of `openRoom` gets a handle. Shared by the browser and Node entry points. */
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
@@ -15,12 +15,13 @@ import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
 import { Presence } from './presence.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
-import { createSeededNode, storeFirstNode } from '../../shared/supervisor/create-node.ts'
-import { keysOf } from '../../shared/wire/keys.ts'
-import { createSecret } from '../../shared/wire/share-link.ts'
+import { unpack } from '../../shared/wire/msgpack.ts'
+import { createRoom } from './create-room.ts'
+import { devtools } from './devtools-hook.ts'
+import { OtherAppDetector } from './other-app.ts'
 
 export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
-export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows'>
+export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'>
 
 /** The page or process that opens a room. */
 export interface RoomEnvironment {
@@ -46,64 +47,167 @@ const SERVER_WITHIN_MS = 10_000
 /** Rooms retain a longer log tail, because reconciling two clusters replays commands from the log. */
 const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
 
+/** Opens a member with a single handle. */
 export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOptions): Promise<UntypedRoom> {
-  const { ports, notes, server } = place
-  const { clock, registry } = ports
   checkOptions(options)
-  const { version = 1, commands, upgrade, onChangedAnswer } = options
-  const rules: Rules & AnswerListener = { version, commands, upgrade, onChangedAnswer, wall: () => clock.wall() }
-  const replication = replicationOf(rules.version, REPLICA)
-  const [start, shown] = [plain(options.start, 'start'), new Presence(options.me ?? {})]
-  const secret = place.secret ?? (await createRoom(ports, new RoomReplica(replication, rules), start))
-  const { id: me } = await registry.person()
-  let handle: RoomHandle | null = null
-  let answers: AnswerTracker | null = null
-  const opened = await place.open({ secret, replication, settings: TAIL, shows: () => shown.text }, (given, changed) => {
-    const notify = (): void => {
-      handle?.changed()
-      answers?.check()
-      changed?.()
-    }
-    return new ClusterClient(given, roomRecoveryStrategy(replication, rules, me), { changed: notify }).begin()
-  })
-  answers = trackAnswers(opened, rules)
-  let hasLeft = false
-  const end = (): Promise<void> => {
-    hasLeft = true
-    return opened.leave()
-  }
-  const link = place.linkTo(secret)
-  handle = new RoomHandle({
-    get client() {
-      return opened.client
-    },
-    rules,
-    start,
-    shown,
-    me,
-    clock,
-    names: new KnownPeople(notes, opened.room),
-    link,
-    submit: (bytes) => answers.submit(bytes),
-    leave: end,
-  })
-  clock.wake(clock.now() + SERVER_WITHIN_MS, () => !hasLeft && opened.client.host.signaling === 'down' && warnOfNoServer(server))
-  await handle.waitForState()
-  return handle.room
+  const member = await RoomMember.open(place, options)
+  return member.whenReady(member.addHandle(options), options.start)
 }
 
-/** Stores a new room, and only then returns the secret of its link. */
-async function createRoom(ports: SupervisorPorts, replica: RoomReplica, start: unknown): Promise<string> {
-  const { clock, disk, locks, randomId, remembered } = ports
-  if (locks === null)
-    throw new Error(
-      'This browser stores nothing for this page, so it cannot begin a room. Open the page by https or at localhost, and allow its data.',
+/** The options that a hot reload replaces. */
+function rulesOf({ version = 1, commands, upgrade, onChangedAnswer }: UntypedRoomOptions): Omit<Rules, 'wall'> & AnswerListener {
+  return { version, commands, upgrade, onChangedAnswer }
+}
+
+export class RoomMember {
+  /** Called when the member leaves the room. */
+  readonly onLeave: (() => void)[] = []
+  secret!: string
+  readonly #place: RoomEnvironment
+  /** Changed in place by `reopen`. */
+  readonly #rules: Rules & AnswerListener
+  readonly #presence: Presence
+  /** The option `me` as it was last given, in JSON. */
+  #givenPresence: string
+  readonly #otherApps = new OtherAppDetector()
+  readonly #handles = new Set<RoomHandle>()
+  /** The handles that keep this member in the room. */
+  readonly #holders = new Set<RoomHandle>()
+  #me!: string
+  #opened: OpenRoom | undefined
+  #names!: KnownPeople
+  #answers: AnswerTracker | undefined
+  #leaving: Promise<void> | undefined
+
+  private constructor(place: RoomEnvironment, options: UntypedRoomOptions) {
+    this.#place = place
+    this.#rules = { ...rulesOf(options), wall: () => place.ports.clock.wall() }
+    this.#otherApps.adopt(this.#rules.version, options.commands)
+    this.#presence = new Presence(options.me ?? {})
+    this.#presence.onChange = () => this.#changed()
+    this.#givenPresence = this.#presence.text
+  }
+
+  /** `options` must have passed `checkOptions`. */
+  static async open(place: RoomEnvironment, options: UntypedRoomOptions): Promise<RoomMember> {
+    const { ports, notes, server } = place
+    const { clock, registry } = ports
+    const start = plain(options.start, 'start')
+    const member = new RoomMember(place, options)
+    const rules = member.#rules
+    member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replicationOf(rules.version, REPLICA), rules), start))
+    member.#me = (await registry.person()).id
+    member.#names = new KnownPeople(notes, (await member.#connect()).room)
+    member.#answers = trackAnswers(member, rules)
+    member.#changed()
+    clock.wake(
+      clock.now() + SERVER_WITHIN_MS,
+      () => member.#leaving === undefined && member.client.host.signaling === 'down' && warnOfNoServer(server),
     )
-  const secret = createSecret(crypto.getRandomValues(new Uint8Array(16)))
-  const { room } = keysOf(secret)
-  replica.begin(start, Math.round(clock.wall()))
-  const created = await storeFirstNode({ ...ports, room }, { cluster: randomId() }, (identity) => createSeededNode(disk, identity, replica))
-  if (created?.ok !== true) throw new Error('This browser could not store the room. It may have no room left.', { cause: created?.error })
-  remembered.set(room, created.value)
-  return secret
+    return member
+  }
+
+  /** Replaced when the member restarts. */
+  get client(): RoomClient {
+    return this.#opened!.client // Set before `open` resolves.
+  }
+
+  addHandle({ start }: UntypedRoomOptions): RoomHandle {
+    const client = (): RoomClient => this.client
+    const handle: RoomHandle = new RoomHandle({
+      get client() {
+        return client()
+      },
+      rules: this.#rules,
+      start: plain(start, 'start'),
+      shown: this.#presence,
+      me: this.#me,
+      clock: this.#place.ports.clock,
+      names: this.#names,
+      link: this.#place.linkTo(this.secret),
+      submit: (bytes) => this.#answers!.submit(bytes), // Set before `open` resolves.
+      leave: () => this.#release(handle),
+    })
+    this.#handles.add(handle)
+    this.#holders.add(handle)
+    return handle
+  }
+
+  /** Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs. */
+  async reopen(options: UntypedRoomOptions): Promise<RoomHandle> {
+    const [rules, next] = [this.#rules, rulesOf(options)]
+    const isNewVersion = next.version !== rules.version
+    const isHotUpdate = devtools()?.isUpdating === true
+    // Invalid options must throw before anything has changed.
+    plain(options.start, 'start')
+    const presence = new Presence(options.me ?? {})
+    // Unchanged initial values must not undo what `show` has set since.
+    if (presence.text !== this.#givenPresence) this.#presence.add(presence.all)
+    this.#givenPresence = presence.text
+    // Unless their code has been replaced, earlier callers still need their commands.
+    if (!this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
+    else Object.assign(rules, next, isHotUpdate || isNewVersion ? {} : { commands: { ...rules.commands, ...next.commands } })
+    // Replaced code will never call `leave`.
+    if (isHotUpdate) this.#holders.clear()
+    const handle = this.addHandle(options)
+    if (isNewVersion) await this.#restart()
+    else this.client.host.resendHello()
+    this.#changed()
+    return handle
+  }
+
+  /** Resolves to the handle's room once its state is known. */
+  async whenReady(handle: RoomHandle, start: object): Promise<UntypedRoom> {
+    await handle.waitForState()
+    const { room } = handle
+    if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) this.#otherApps.checkState(start, room.state)
+    return room
+  }
+
+  async #connect(): Promise<OpenRoom> {
+    const rules = this.#rules
+    const replication = replicationOf(rules.version, REPLICA)
+    const about = { secret: this.secret, replication, settings: TAIL, shows: () => this.#presence.text, app: () => this.#otherApps.text }
+    return (this.#opened = await this.#place.open(about, (given, changed) => {
+      const notify = (): void => {
+        this.#changed()
+        changed?.()
+      }
+      return new ClusterClient(given, roomRecoveryStrategy(replication, rules, this.#me), { changed: notify }).begin()
+    }))
+  }
+
+  /** A node's levels follow from the app's version, and are fixed while it runs. */
+  async #restart(): Promise<void> {
+    const stopped = this.client
+    await this.#opened?.leave()
+    await this.#connect()
+    inheritCommands(this.client, stopped)
+  }
+
+  #changed(): void {
+    if (this.#answers === undefined) return
+    for (const handle of this.#handles) handle.changed()
+    this.#answers.check()
+    this.#otherApps.checkPeers(this.client.host.routes.peers)
+    devtools()?.changed(this.client, this.#me, unpack)
+  }
+
+  async #release(handle: RoomHandle): Promise<void> {
+    this.#holders.delete(handle)
+    if (this.#holders.size > 0) return void this.#handles.delete(handle)
+    if (this.#leaving === undefined) {
+      for (const listener of this.onLeave) listener()
+      this.#leaving = this.#opened?.leave()
+      for (const { room } of this.#handles) room.leave().catch(() => {}) // The caller gets the error below.
+    }
+    return this.#leaving
+  }
+}
+
+/** Hands the pending commands of a stopped client, with their callers, to the client that replaces it. */
+export function inheritCommands({ proposals, replica, host }: RoomClient, stopped: RoomClient): void {
+  proposals.inherit(stopped.proposals)
+  proposals.restored(replica, host.options.clock.now())
+  host.propose()
 }

@@ -7,6 +7,7 @@ import { plain } from '../../shared/room/draft.ts'
 const MIN_INTERVAL: Millis = 100
 
 export class Presence {
+  onChange = (): void => {}
   #all: Readonly<Record<string, unknown>> = {}
   #text = '{}'
   #announcedAt: Millis = -Infinity
@@ -34,6 +35,7 @@ export class Presence {
       throw new Error(`\`me\` has ${length} bytes as JSON, and there is room for ${LIMITS.roomShows}. Put the rest into the state.`)
     this.#all = all
     this.#text = text
+    this.onChange()
   }
 
   /** Schedules a call of `announce`, at most ten times a second. */

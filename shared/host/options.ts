@@ -21,6 +21,8 @@ export interface HostOptions {
   readonly isSeen?: (() => boolean) | undefined
   /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly shows?: (() => string) | undefined
+  /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
+  readonly app?: (() => string | undefined) | undefined
   /** Gives a command a short label, for cluster panels. */
   readonly words?: CommandLabeler | undefined
   /** False for guests. */

@@ -55,6 +55,8 @@ const OPTIONAL = {
   level: uint,
   /** The app's presence data for this tab's user, in the app's own format. Absent for lists. */
   shows: text(LIMITS.helloBytes),
+  /** Identifies a room's app, so that its developer can be warned of a mix-up. Absent for lists and in older builds. */
+  app: text(LIMITS.helloBytes),
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]
