@@ -74,6 +74,9 @@ export class LazyMesh implements Transport {
   get awaitsTabs(): boolean {
     return this.#mesh?.awaitsTabs ?? false
   }
+  get isConnecting(): boolean {
+    return this.#mesh?.isConnecting ?? this.#failures === 0
+  }
   get reach(): Reach {
     return this.#mesh?.reach ?? 'linked'
   }

@@ -121,6 +121,10 @@ export class Mesh implements Transport {
     return [...this.#peers.values()].some((peer) => peer.isAwaited)
   }
 
+  get isConnecting(): boolean {
+    return this.#isSignalingUp ? this.awaitsTabs : ![...this.#counts.keys()].some((what) => what.startsWith('signaling:'))
+  }
+
   /** Sets this tab's HELLO and sends it to all peers. The mesh starts connecting only once it has a HELLO and a listener. */
   setHello(hello: Uint8Array, canWait = false): void {
     this.#hello = hello.slice()

@@ -68,6 +68,10 @@ export class SwitchableTransport implements Transport {
     return this.#transport.sendEarly?.(message) ?? null
   }
 
+  get isConnecting(): boolean {
+    return this.#transport.isConnecting === true
+  }
+
   close(): void {
     this.#transport.close()
   }
