@@ -1,36 +1,22 @@
 /** Finds the elements that two arrays have in common, with the algorithm of Myers, "An O(ND) Difference Algorithm and Its Variations". */
-import { isBranch } from './draft.ts'
 
 /** The positions of one element in the two arrays. */
 export type Match = readonly [before: number, after: number]
 
-/** Bounds the search, whose time and memory are quadratic in the edit distance. More edits would not fit into a log entry. */
+/** Bounds the search, whose time and memory are quadratic in the edit distance. */
 const DISTANCE_MAX = 2_000
 
-/** A longest common subsequence of deeply equal elements, in order. Empty if too many elements have moved. */
-export function commonSubsequence(before: readonly unknown[], after: readonly unknown[]): readonly Match[] {
-  const [a, b] = numbered(before, after)
+/** A longest common subsequence, in order. Empty if too many elements have moved. */
+export function commonSubsequence(a: readonly unknown[], b: readonly unknown[]): readonly Match[] {
   // Elements that only one array has cannot match. Leaving them out makes additions and removals free.
   const [inA, inB] = [positionsAlsoIn(a, b), positionsAlsoIn(b, a)]
   const isEqual = (x: number, y: number): boolean => a[inA[x]!] === b[inB[y]!]
   return myers(inA.length, inB.length, isEqual).map(([x, y]) => [inA[x]!, inB[y]!])
 }
 
-/** Replaces equal elements by equal numbers. Only objects that are not in both arrays are serialized. */
-function numbered(before: readonly unknown[], after: readonly unknown[]): readonly [readonly number[], readonly number[]] {
-  const numbers = new Map<unknown, number>()
-  const numberAll = (values: readonly unknown[], others: ReadonlySet<unknown>): readonly number[] =>
-    values.map((value) => {
-      const key = isBranch(value) && others.has(value) ? value : JSON.stringify(value)
-      if (!numbers.has(key)) numbers.set(key, numbers.size)
-      return numbers.get(key)!
-    })
-  return [numberAll(before, new Set(after)), numberAll(after, new Set(before))]
-}
-
-function positionsAlsoIn(values: readonly number[], others: readonly number[]): readonly number[] {
+function positionsAlsoIn(values: readonly unknown[], others: readonly unknown[]): readonly number[] {
   const known = new Set(others)
-  return [...values.keys()].filter((at) => known.has(values[at]!))
+  return [...values.keys()].filter((at) => known.has(values[at]))
 }
 
 /** `rows[d][i]` is the furthest x that `d` edits reach, of which `i` are deletions. Its diagonal x − y is 2i − d. */

@@ -43,10 +43,10 @@ export function plain<T>(value: T, name: string): T {
 
 export const TOO_DEEP = `is nested too deep. Arrays and objects may be within each other ${LIMITS.roomDepth} times.`
 
-/** Deeply freezes the value. False if arrays and objects are nested deeper than `depth`. */
+/** Deeply freezes the value. False if arrays and objects are nested deeper than `depth`, or if it has bytes, which cannot be frozen. */
 export function isFrozenWithin(value: unknown, depth: number): boolean {
   if (!isBranch(value)) return true
-  if (depth <= 0) return false
+  if (depth <= 0 || (value instanceof Uint8Array && value.length > 0)) return false
   Object.freeze(value)
   return Object.values(value).every((part) => isFrozenWithin(part, depth - 1))
 }
@@ -141,3 +141,5 @@ function refuse(place: ValuePath, why: string, advice = 'Use null, booleans, fin
   const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
   throw new Unfit(`${path(place)} ${why}. ${advice}.`)
 }
+
+export const copyOf = (part: Branch): Branch => (Array.isArray(part) ? [...part] : { ...part }) as Branch

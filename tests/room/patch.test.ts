@@ -1,7 +1,7 @@
 import fc from '../support/fast-check.ts'
 import { expect, test } from 'vitest'
 import { edit, plain } from '../../shared/room/draft.ts'
-import { compare, patched } from '../../shared/room/patch.ts'
+import { compare, fits, largestPath, patched } from '../../shared/room/patch.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
 
 const overWire = (value: unknown): unknown => {
@@ -10,7 +10,8 @@ const overWire = (value: unknown): unknown => {
 }
 
 /** The state that another replica gets by applying the serialized patch. */
-const patchedRemotely = (before: unknown, after: unknown): unknown => patched(before, overWire(compare(before, after)))
+const patchedRemotely = (before: unknown, after: unknown, canMove = false): unknown =>
+  patched(before, overWire(compare(before, after, canMove)), canMove)
 
 const text = fc.string({ maxLength: 3 }).filter((one) => one !== '__proto__')
 const { tree } = fc.letrec((tie) => ({
@@ -41,8 +42,8 @@ test('O1: for any two arrays with many equal elements, the patch turns one into 
     size: 'max',
   })
   fc.assert(
-    fc.property(elements, elements, (one, other) => {
-      expect(patchedRemotely(plain(one, 'one'), plain(other, 'other'))).toEqual(other)
+    fc.property(elements, elements, fc.boolean(), (one, other, canMove) => {
+      expect(patchedRemotely(plain(one, 'one'), plain(other, 'other'), canMove)).toEqual(other)
     }),
     { numRuns: 2_000 },
   )
@@ -101,6 +102,7 @@ test('O2: patched never throws for an invalid patch, and skips changes that do n
     [[[{ toString: 1 }], 'x']],
     [[['seats', 'deep'], [[[[[[[[[[[]]]]]]]]]]]]],
     [7, null, [], [[]], [[], 1, 2, 3, 4]],
+    [[['seats', 'bytes'], new Uint8Array(1)]],
     'nonsense',
   ]
   for (const patch of invalidPatches) expect(patched(STATE, patch), JSON.stringify(patch)).toEqual(STATE)
@@ -109,4 +111,101 @@ test('O2: patched never throws for an invalid patch, and skips changes that do n
     fc.property(tree, tree, (state, patch) => void patched(plain(state, 'state'), patch)),
     { numRuns: 2_000 },
   )
+})
+
+test('O1: for any two states that share parts in any places, the patch with moves turns one into the other', () => {
+  const long = 'A text that is long enough to be worth a move. '.repeat(3)
+  const card = plain({ art: [long, `${long}!`], back: { long: `${long}?` } }, 'card')
+  const parts = [card, card.art, card.back, long, plain([card, 1], 'pair'), plain({ id: 1, text: `${long}.` }, 'note'), null, 1]
+  const { shared } = fc.letrec((tie) => ({
+    shared: fc.oneof(
+      { maxDepth: 3 },
+      fc.constantFrom<unknown>(...parts),
+      fc.array(tie('shared'), { maxLength: 6 }),
+      fc.dictionary(fc.constantFrom('a', 'b', 'length', 'constructor'), tie('shared'), { noNullPrototype: true }),
+    ),
+  }))
+  let moves = 0
+  fc.assert(
+    fc.property(shared, shared, (before, after) => {
+      const patch = compare([before], [after], true)
+      moves += patch.filter((change) => change.length === 5).length
+      expect(patched([before], overWire(patch), true)).toEqual([after])
+      expect(pack(patched([before], overWire(patch), true))).toEqual(pack(patched([before], patch, true)))
+    }),
+    { numRuns: 150 },
+  )
+  expect(moves).toBeGreaterThan(15)
+})
+
+test('order and move have the documented encoding, and are skipped without the flag, as released builds skip them', () => {
+  const patch = [
+    [['queue'], 'order', [[5, 3], 0]],
+    [['seats', '2'], null],
+    [['seats'], 'move', ['2'], [], [1]],
+  ]
+  expect(patched(STATE, patch, true)).toEqual({ ...STATE, queue: ['finn', 'eve', 'dov', 'ada'], seats: { 1: 'ada', 2: 'cleo' } })
+  expect(patched(STATE, patch)).toEqual({ ...STATE, seats: { 1: 'ada', 2: null } })
+})
+
+test('O2: no sequence of valid and invalid moves throws, duplicates a value or leaves a part unfrozen', () => {
+  const before = plain({ a: [['x1', 'x2'], { a: 'x3' }, null, 'x4'], b: { a: null, b: [null, 'x5', null] } }, 'start')
+  const key = fc.constantFrom<unknown>('a', 'b', 0, 0, 1, 2, -1, 'length', '__proto__', { toString: 1 })
+  const path = fc.oneof(fc.constantFrom<unknown>([], ['a'], ['b'], ['b', 'b'], ['a', 0], ['a', 2], [0]), fc.array(key, { maxLength: 2 }))
+  const runs = fc.array(fc.oneof(key, fc.constantFrom([0, 1], [2, 0], [0, 2 ** 40], [0.5, 1], [])), { maxLength: 3 })
+  const change = fc.oneof(
+    fc.tuple(path),
+    fc.tuple(path, fc.constant(null)),
+    fc.tuple(path, fc.nat(2), fc.nat(2), fc.constant([null])),
+    fc.tuple(path, fc.constant('order'), runs),
+    fc.tuple(path, fc.constant('move'), runs, path, runs),
+  )
+  const isFrozen = (value: unknown): boolean =>
+    Object.isFrozen(value) && (typeof value !== 'object' || Object.values(value ?? {}).every(isFrozen))
+  fc.assert(
+    fc.property(fc.array(change, { maxLength: 20, size: 'max' }), (patch) => {
+      const after = patched(before, patch, true)
+      const texts = JSON.stringify(after).match(/x\d/g) ?? []
+      return new Set(texts).size === texts.length && isFrozen(after)
+    }),
+    { numRuns: 1_000 },
+  )
+})
+
+test('O2: runs that repeat a large array are skipped, and a removed value moves only once', () => {
+  const large = plain([Array.from({ length: 50_000 }, (_, k) => k), null, null], 'start')
+  expect(patched(large, [[[0], 'order', Array.from({ length: 50_000 }, () => [0, 49_999])]], true)).toEqual(large)
+  const after = patched(
+    large,
+    [
+      [[0], null],
+      [[], 'move', [1, 2], [], [0, 0]],
+    ],
+    true,
+  ) as unknown[]
+  expect(after.map((part) => part === large[0])).toEqual([false, true, false])
+})
+
+test('O2: a move cannot nest the state too deep, and compare leaves such a change for fits to refuse', () => {
+  const deep = plain([[[[[[[[[['long '.repeat(99)]]]]]]]]]], 'deep')
+  expect(compare([deep, 0], [0, [deep]], true).every(fits)).toBe(false)
+  const patch = [
+    [[0], 0],
+    [[1], [null]],
+    [[1], 'move', [0], [], [0]],
+  ]
+  expect(patched([deep, 0], patch, true)).toEqual([0, [null]])
+})
+
+test('patched adds 200,000 elements in one splice without overflowing the stack', () => {
+  const added = Array.from({ length: 200_000 }, (_, k) => k)
+  expect((patched(['a', 'b', 'c'], [[[], 1, 1, added]]) as unknown[]).join()).toBe(['a', ...added, 'c'].join())
+})
+
+test('largestPath names the part of the state that has most of a patch', () => {
+  const pathOf = (after: object): string => largestPath(compare([{ n: 0, game: { log: [], photo: '' } }, 0], [after, 1]))
+  const long = 'x'.repeat(500)
+  expect(pathOf({ n: 1, game: { log: [1], photo: long } })).toBe('state.game.photo')
+  expect(pathOf({ n: 1, game: { log: [long], photo: long } })).toBe('state.game')
+  expect(pathOf({ n: long, m: long, game: { log: [long], photo: '' } })).toBe('state')
 })
