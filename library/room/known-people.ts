@@ -1,4 +1,5 @@
-/** Remembers which person hosted which node of a room, so that absent people can be named. */
+/** Remembers which person hosted which node of a room, so that absent people can be named. The same record has the clock's offset. */
+import type { Millis } from '../../shared/host/ports.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 
 /** A string store keyed by room id. If it stores nothing, absent people are known only by their ids. */
@@ -18,18 +19,37 @@ interface RememberedNames {
   readonly at: number
   /** By node id. */
   readonly people: Readonly<Record<string, KnownPerson>>
+  /** How far the room's clock was ahead of this device's. Older builds omit it. */
+  readonly offset?: Millis
 }
+
+/** After this long, a room returns to the clock of its first leader, so that one wrong clock does not count forever. */
+const OFFSET_EXPIRY: Millis = 24 * 60 * 60 * 1_000
 
 export class KnownPeople {
   readonly #notes: Notes
   readonly #room: string
   #people: Readonly<Record<string, KnownPerson>>
+  #offset: Millis
   #stored = ''
 
   constructor(notes: Notes, room: string) {
     this.#notes = notes
     this.#room = room
-    this.#people = read(notes.get(room))?.people ?? {}
+    const { at = 0, people, offset = 0 } = read(notes.get(room)) ?? {}
+    this.#people = people ?? {}
+    this.#offset = Date.now() - at < OFFSET_EXPIRY && Number.isFinite(offset) ? offset : 0
+  }
+
+  /** Stored so that a member which leads right after a reload continues the room's clock. */
+  get clockOffset(): Millis {
+    return this.#offset
+  }
+
+  set clockOffset(offset: Millis) {
+    if (offset === this.#offset) return
+    this.#offset = offset
+    this.#store()
   }
 
   of(node: string): KnownPerson | null {
@@ -44,10 +64,14 @@ export class KnownPeople {
     })
     const all = Object.entries({ ...this.#people, ...Object.fromEntries(met) })
     this.#people = Object.fromEntries(all.filter(([node]) => members.has(node)))
-    const text = JSON.stringify(this.#people)
+    this.#store()
+  }
+
+  #store(): void {
+    const text = JSON.stringify([this.#people, this.#offset])
     if (text === this.#stored) return
     this.#stored = text
-    this.#notes.set(this.#room, JSON.stringify({ at: Date.now(), people: this.#people }))
+    this.#notes.set(this.#room, JSON.stringify({ at: Date.now(), people: this.#people, offset: this.#offset }))
   }
 }
 

@@ -23,6 +23,8 @@ export interface HostOptions {
   readonly shows?: (() => string) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
+  /** Rooms only: handles a frame with which members compare their clocks. */
+  readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Gives a command a short label, for cluster panels. */
   readonly words?: CommandLabeler | undefined
   /** False for guests. */

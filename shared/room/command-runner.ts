@@ -4,6 +4,8 @@ import { edit, type Edited } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
+import { RoomClock } from './room-clock.ts'
+import type { ScheduleRules } from './schedule.ts'
 
 export interface Context {
   /** The id of the person who submitted the command. */
@@ -13,12 +15,14 @@ export interface Context {
 }
 
 /** The commands and the migration of one version of an app. */
-export interface Rules {
+export interface Rules extends ScheduleRules {
   readonly version: number
   readonly commands: Readonly<Record<string, (state: never, argument: never, context: Context) => unknown>>
   /** Migrates the state of an older version, in place. */
   readonly upgrade?: ((state: never, from: number) => void) | undefined
   readonly wall: () => Millis
+  /** Shared by all replicas of a member. Without it, each has its own, which starts at `wall`. */
+  readonly clock?: RoomClock | undefined
 }
 
 /** Commands may call each other: `this.take(state, seat, context)`. */
@@ -28,18 +32,18 @@ export function call({ commands }: Rules, name: string, state: unknown, argument
 
 export class CommandRunner {
   readonly #rules: Rules
-  /** How far the room's time is ahead of this computer's clock. */
-  #ahead: Millis = 0
+  readonly #clock: RoomClock
 
   constructor(rules: Rules) {
     this.#rules = rules
+    this.#clock = rules.clock ?? new RoomClock(() => rules.wall())
   }
 
   /** A command that throws changes nothing. */
   run(state: unknown, { name, argument, by }: RoomCall, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
     if (name === '') return { state, answer: [0], told }
     if (!Object.hasOwn(this.#rules.commands, name)) return { state, answer: [1, `This version of the app has no command ${name}.`], told }
-    const now = this.#now(told)
+    const now = this.#clock.now(told)
     let isNowRead = false
     const context = {
       by,
@@ -54,13 +58,6 @@ export class CommandRunner {
     } catch (error) {
       return { state, answer: refusalOf(error), told }
     }
-  }
-
-  /** The wall clock, shifted so that it never falls behind `told`, which a leader with a faster clock may have set. */
-  #now(told: Millis): Millis {
-    const wall = this.#rules.wall()
-    this.#ahead = Math.max(this.#ahead, told - wall)
-    return wall + this.#ahead
   }
 
   upgraded([state, , version]: RoomValue): unknown {

@@ -49,6 +49,8 @@ export interface SupervisorOptions extends SupervisorPorts {
   /** See `HostOptions`. */
   readonly shows?: (() => string) | undefined
   /** See `HostOptions`. */
+  readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** See `HostOptions`. */
   readonly app?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly recovery?: Recovery | undefined

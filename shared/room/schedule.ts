@@ -1,0 +1,106 @@
+/**
+ * Decides what a room must run by itself: `onPeople` or a timer's command (O10, O11). The command that asks for it names nothing, and the
+ * leader decides when it completes the entry. So that command is harmless if it is late, repeated, or run again in another cluster.
+ */
+import type { Millis } from '../host/ports.ts'
+import { checksum } from '../wire/hash.ts'
+import { pack } from '../wire/msgpack.ts'
+import type { Context, Rules } from './command-runner.ts'
+import { packCall, type RoomCall } from './payload.ts'
+
+/** A person's presence and id. */
+export type Person = Readonly<Record<string, unknown>> & { readonly id: string }
+
+export interface ListedPerson {
+  /** From `personKey`. */
+  readonly key: string
+  readonly person: Person
+}
+
+export interface ScheduleRules {
+  /** For a command's name, the time at which the room runs it. */
+  readonly timers?: Readonly<Record<string, (state: never) => unknown>> | undefined
+  readonly onPeople?: ((state: never, people: never, context: Context) => unknown) | undefined
+  /** The people for `onPeople`, given the keys of those that it got last. Null if it should not run now. */
+  readonly people?: ((handled: readonly string[]) => readonly ListedPerson[] | null) | undefined
+  /** Gets the errors that have no caller. */
+  readonly report?: ((message: string) => void) | undefined
+}
+
+/** What the room has already run. It is replicated beside the app's state. */
+export interface Handled {
+  /** The time for which each timer has fired, as long as the timer still has that time. */
+  readonly timers?: Readonly<Record<string, Millis>>
+  /** The keys of the people that `onPeople` got last. */
+  readonly people?: readonly string[]
+}
+
+export interface Task {
+  /** The name of a command, or 'onPeople'. */
+  readonly name: string
+  /** -Infinity for `onPeople`. */
+  readonly at: Millis
+  /** The record after this task has run, whether it succeeded or not. */
+  readonly handled: Handled
+  run(this: void, draft: unknown, context: Context): unknown
+}
+
+const DUE = 'due'
+const HASH_DIGITS = 16
+
+/** The command that runs the next task, if that is due when the leader completes it. */
+export const dueCommand = (version: number): Uint8Array => packCall({ name: '', argument: DUE, by: '', version })
+
+export const isDueCommand = ({ name, argument }: RoomCall): boolean => name === '' && argument === DUE
+
+/** Undefined until the room has run its first task. */
+export const handledIn = (value: readonly unknown[]): Handled | undefined => value[3] as Handled | undefined
+
+/** `onPeople` if the people have changed, or else the earliest timer that has not fired. Its time may be in the future. */
+export function nextTask(rules: Rules, state: unknown, handled: Handled = {}): Task | null {
+  const { commands, timers = {}, onPeople } = rules
+  const before = handled.people ?? []
+  const listed = onPeople && rules.people?.(before)
+  if (listed && (listed.length !== before.length || listed.some(({ key }) => !before.includes(key)))) {
+    const [people, keys] = [listed.map(({ person }) => person), listed.map(({ key }) => key)]
+    const run: Task['run'] = (draft, context) => onPeople(draft as never, people as never, context)
+    return { name: 'onPeople', at: -Infinity, handled: { ...handled, people: keys }, run }
+  }
+  let next: Task | null = null
+  for (const name of Object.keys(timers)) {
+    const at = timeOf(rules, name, state)
+    if (at >= (next?.at ?? Infinity) || at === handled.timers?.[name]) continue
+    const run: Task['run'] = (draft, context) => commands[name]!(draft as never, undefined as never, context)
+    next = { name, at, handled: { ...handled, timers: { ...handled.timers, [name]: at } }, run }
+  }
+  return next
+}
+
+/** Forgets each fired timer whose time has changed, so that it fires again if it returns to that time. Call it after every command. */
+export function withoutMovedTimers(rules: Rules, state: unknown, handled: Handled): Handled {
+  const fired = Object.entries(handled.timers ?? {})
+  // A leader whose app lacks a timer cannot tell whether it has moved.
+  const kept = fired.filter(([name, at]) => !Object.hasOwn(rules.timers ?? {}, name) || timeOf(rules, name, state) === at)
+  return kept.length === fired.length ? handled : { ...handled, timers: Object.fromEntries(kept) }
+}
+
+/** Changes with a person's `name`, and with nothing else that they show. The name is hashed, because it may take 1 KB. */
+export function personKey({ id, name }: Person): string {
+  const hash = checksum(pack(typeof name === 'string' ? name.toWellFormed() : null))
+  return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('') + id
+}
+
+export const idInKey = (key: string): string => key.slice(HASH_DIGITS)
+
+/** Infinity if the timer is not set, or if its function fails. */
+function timeOf({ timers, report }: Rules, name: string, state: unknown): Millis {
+  try {
+    const time = timers![name]!(state as never) ?? false
+    // Adding 0 turns -0 into 0, because the wire format has only one zero.
+    if (Number.isFinite(time)) return (time as Millis) + 0
+    if (time !== false && time !== Infinity) report?.(`The timer ${name} returned ${String(time)}. Return a time in ms, or null.`)
+  } catch (error) {
+    report?.(`The timer ${name} failed: ${String(error)}`)
+  }
+  return Infinity
+}
