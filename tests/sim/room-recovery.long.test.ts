@@ -20,7 +20,7 @@ test('O5: members of a room never diverge or lose a command that one of them has
 test.each<[string, string, readonly Patch[]]>([
   ['a forced cluster begins with a state and no commands', NONE_LOST, [NO_HISTORY, NO_TAIL]],
   ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY]],
-  ['snapshots have no answers', ANSWERS_HOLD, [inFile('roomHistory')('answer === undefined ?', 'true ?', 'snapshot')]],
+  ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')]],
   [
     'a session is settled in only one of several copies',
     'all members end in one cluster with one state',
