@@ -14,6 +14,7 @@ import {
   isLive,
   isSilent,
   lastContact,
+  promotableFrom,
   clusterStatus,
   tabOf,
 } from './member-health.ts'
@@ -176,7 +177,7 @@ function updateLevels(cluster: LeaderClusterStatus): AutopilotAction | null {
 }
 
 function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
-  const { inForce, progress } = cluster
+  const { inForce } = cluster
   const mayGo = (voter: Member): boolean => isSilent(cluster, voter) || isSecondOnMachine(cluster, voter)
   // Allow one extra voter if another is about to go, or for a keeper, which will soon lead and demote others.
   const voterSlots =
@@ -185,12 +186,7 @@ function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
   for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
     if (!isPromotable(cluster, learner) || isTooSlow(cluster, learner)) continue
     const next = { voters: [...inForce.voters, learner], learners: inForce.learners.filter((other) => other !== learner) }
-    const change = committableChange(
-      cluster,
-      next,
-      learner.node,
-      Math.max(progress.get(learner.node)!.since + AUTOPILOT.up, leavingSince(cluster)),
-    )
+    const change = committableChange(cluster, next, learner.node, Math.max(promotableFrom(cluster, learner), leavingSince(cluster)))
     if (change !== null) return change
   }
   return null

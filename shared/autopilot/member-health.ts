@@ -48,7 +48,7 @@ export type AutopilotAction =
 
 export const AUTOPILOT = {
   fresh: 1_000,
-  /** A learner must have been up for this long before it votes. */
+  /** A learner must have been up for this long before it votes, unless it is the first on another machine (A19). */
   up: 1_000,
   /** A node that said farewell may only be reloading, so it is removed after this time. */
   reload: 5_000,
@@ -85,7 +85,7 @@ export function clusterStatus(node: RaftNode, context: AutopilotContext): Leader
 
 /**
  * True if the learner could be promoted: its build is recent enough, it holds every committed entry, it replied within the last second, it
- * has been up for a second, and its tab has no other voter.
+ * has been up for long enough, and its tab has no other voter.
  */
 export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolean {
   const { inForce, node, progress, now, tabs } = cluster
@@ -96,7 +96,17 @@ export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolea
   const isCaughtUp = peer !== undefined && peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)
   // A node that cannot apply the current level must not become leader.
   const supportsLevel = learner.levels.max >= cluster.level
-  return learner.votes && supportsLevel && isAlone && isCaughtUp && now - peer.since >= AUTOPILOT.up
+  return learner.votes && supportsLevel && isAlone && isCaughtUp && now >= promotableFrom(cluster, learner)
+}
+
+/**
+ * When the learner has been up for long enough. There is no delay while all voters are on one other machine (A19), because a closing tab
+ * can hand over only to a voter. A keeper needs no such exception: it waits for its successor before it stops (A18).
+ */
+export function promotableFrom(cluster: LeaderClusterStatus, learner: Member): Millis {
+  const { inForce, node, progress } = cluster
+  const isOnlyOtherMachine = inForce.voters.every(({ machine }) => machine !== learner.machine && machine === inForce.voters[0]!.machine)
+  return isOnlyOtherMachine && !isKeeper(cluster, node.id) ? -Infinity : progress.get(learner.node)!.since + AUTOPILOT.up
 }
 
 /**

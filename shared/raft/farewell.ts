@@ -1,9 +1,10 @@
 /**
- * Graceful shutdown (L4 to L10). A closing tab hands over leadership and may remove its own node. After that, it is treated like a crashed
+ * Graceful shutdown (L4 to L10, L14). A closing tab hands over leadership and may remove its own node. After that, it is treated like a crashed
  * node.
  */
 import { handleAppendEntries, matchesOf } from './replication.ts'
 import { campaignNow } from './election.ts'
+import { isInEveryMajority } from './membership.ts'
 import type { AppendEntries, Farewell } from './messages.ts'
 import { configurationOf, isChangeInFlight, leaderOf, paced, IDLE_HEARTBEAT, type RaftNode } from './node.ts'
 import { isQuorum, membersOf, without } from './quorum.ts'
@@ -111,8 +112,8 @@ function suffixFor(node: RaftNode, to: NodeId, moment: Moment, fits: (append: Ap
 
 /**
  * Appends the leader's own removal to the farewells, but only if the others need it to keep a quorum (L7). It requires that every receiver
- * gets all missing entries, the leader has committed in its term, no change is in flight, and the receivers are a majority of the new
- * configuration but not of the old one. In practice that means two voters.
+ * gets all missing entries, the leader has committed in its term, no change is in flight (but see L14), and the receivers are a majority of
+ * the new configuration but not of the old one. In practice that means two voters.
  */
 function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farewell) => boolean): Farewell[] {
   const inForce = configurationOf(node)
@@ -120,7 +121,7 @@ function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farew
   const mayChange =
     node.role.name === 'leader' &&
     node.log.termAt(node.commitIndex) === node.currentTerm &&
-    !isChangeInFlight(node) &&
+    (!isChangeInFlight(node) || isStoredPair(node)) &&
     next.voters.length > 0
   if (!mayChange) return said
   const index = node.log.lastIndex + 1
@@ -134,4 +135,13 @@ function withOwnRemoval(node: RaftNode, said: Farewell[], fits: (farewell: Farew
   })
   const getsRemoval = (id: NodeId): boolean => removing.some((farewell, i) => farewell.to === id && farewell !== said[i])
   return isQuorum(next, getsRemoval) && !isQuorum(inForce, getsRemoval) ? removing : said
+}
+
+/**
+ * True if the leader has stored a configuration of itself and one other voter, and nobody can have been elected without it (L14). After a
+ * restart it then needs that voter's vote. A leader whose disk still names it as the only voter would elect itself beside its successor.
+ */
+function isStoredPair(node: RaftNode): boolean {
+  const stored = node.configurations.findLast(({ index }) => index <= node.saves.durable.lastIndex)
+  return stored?.configuration.voters.length === 2 && isInEveryMajority(node)
 }

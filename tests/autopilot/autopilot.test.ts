@@ -9,6 +9,7 @@ import type { Situation } from './fixture.ts'
 const five = ['A', 'B', 'C', 'D', 'E']
 /** A round trip longer than the minimum election timeout. */
 const far = { measured: { roundTrip: SETTINGS.electionMin + 1, variation: 0, loss: 0 } }
+const justAdmitted = { since: NOW - 10 }
 const alone = { tabs: [] }
 
 describe('autopilot membership decisions', () => {
@@ -49,7 +50,28 @@ describe('autopilot membership decisions', () => {
     ],
     [
       'A3: does not promote a learner that has been up for less than a second',
-      { voters: ['A'], learners: ['B'], known: { B: { since: NOW - 999 } } },
+      { voters: ['A', 'B'], learners: ['C'], known: { C: { since: NOW - 999 } } },
+      'nothing',
+    ],
+    ['A19: promotes the first learner on another machine at once', { voters: ['A'], learners: ['B'], known: { B: justAdmitted } }, 'A B'],
+    [
+      'A19: promotes the first learner on another machine at once if several tabs of one machine vote',
+      { voters: ['A', 'A2'], learners: ['B'], known: { B: justAdmitted }, shares: true },
+      'A A2 B',
+    ],
+    [
+      "A19: a learner on the voters' machine waits for a second",
+      { voters: ['A'], learners: ['A2'], known: { A2: justAdmitted }, shares: true },
+      'nothing',
+    ],
+    [
+      'A19: the first learner on another machine is not promoted before it has caught up',
+      { voters: ['A'], learners: ['B'], known: { B: { ...justAdmitted, matchIndex: 1 } } },
+      'nothing',
+    ],
+    [
+      'A19: learners wait for a second while a keeper leads',
+      { voters: ['A'], learners: ['B', 'C'], known: { B: justAdmitted, C: justAdmitted }, keepers: ['A'], used: ['B', 'C'] },
       'nothing',
     ],
     ['A3: does not promote a learner whose tab is not connected', { voters: ['A'], learners: ['B'], tabs: [['A']] }, 'nothing'],
@@ -265,13 +287,13 @@ describe('autopilot membership decisions', () => {
     ],
     [
       'A10 U2: does not promote a second voter whose last reply predates its eligibility',
-      { voters: ['A'], learners: ['B'], known: { B: { ago: 990, since: NOW - 1_500 } } },
+      { voters: ['A'], learners: ['A2'], known: { A2: { ago: 990, since: NOW - 1_500 } }, shares: true },
       'nothing',
     ],
     [
       'A10 U2: promotes a second voter that replied after being up for a second',
-      { voters: ['A'], learners: ['B'], known: { B: { ago: 400, since: NOW - 1_500 } } },
-      'A B',
+      { voters: ['A'], learners: ['A2'], known: { A2: { ago: 400, since: NOW - 1_500 } }, shares: true },
+      'A A2',
     ],
     [
       'A10: counts the new third voter towards the quorum when the second is silent',

@@ -229,10 +229,18 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
   {
     rule: 'no removal goes with a farewell while a change is in flight',
     model: 'three voters, the leader leaves while its change is in flight',
-    patches: [raft('farewell', '    !isChangeInFlight(node) &&\n    next.voters', '    next.voters')],
+    patches: [raft('farewell', '    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters')],
     invariants: 'harm',
     invariant: /second to lead term 2/,
     moves: 10,
+  },
+  {
+    rule: 'a leader hands over to its second voter only once it has stored the promotion',
+    model: 'a sole voter promotes its learner and leaves',
+    patches: [raft('farewell', 'index <= node.saves.durable.lastIndex', 'index <= node.log.lastIndex')],
+    invariants: 'harm',
+    invariant: /second to lead term 2/,
+    moves: 9,
   },
   {
     rule: 'a removal goes with a farewell only where it decides something',

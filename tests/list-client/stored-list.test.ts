@@ -43,7 +43,7 @@ test('K9: the stored list includes a command that was agreed a moment ago, on le
 test("K9: the stored list includes this browser's uncommitted edits, but not those of other users", async () => {
   const { fixture, laptop } = await twoMachines()
   const guest = await fixture.tab(new Machine(), 'g', () => {}, {}, null)
-  await fixture.until(() => texts(guest).length === 1)
+  await fixture.until(() => texts(guest).length === 1 && guest.status.leader !== null)
   fixture.laptop.net.get('b')!.cut(['a', 'g'])
   const [milk] = guest.replica.agreed.view().items
   const before = laptop.status.lastIndex

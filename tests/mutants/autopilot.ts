@@ -77,7 +77,7 @@ export const POLICY: readonly Mutant[] = [
     'ours',
     members('peer.matchIndex >= node.commitIndex && ', '', 'couldVote'),
   ),
-  mutant('a learner votes as soon as it is up', 'ours', members(' && now - peer.since >= AUTOPILOT.up', '', 'couldVote')),
+  mutant('a learner votes as soon as it is up', 'ours', members(' && now >= promotableFrom(cluster, learner)', ' && now > 0', 'couldVote')),
   mutant(
     'a learner that fell silent is made a voter',
     'ours',

@@ -23,7 +23,7 @@ const FAREWELLS: readonly Mutant[] = [
   mutant(
     'a removal goes with a farewell while a change is in flight',
     'ours',
-    farewell('    !isChangeInFlight(node) &&\n    next.voters', '    next.voters', 'withOwnRemoval'),
+    farewell('    (!isChangeInFlight(node) || isStoredPair(node)) &&\n    next.voters', '    next.voters', 'withOwnRemoval'),
   ),
   mutant(
     'a removal goes with a farewell before an entry of the term is committed',

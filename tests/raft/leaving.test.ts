@@ -251,6 +251,37 @@ describe('farewell', () => {
     expect(Cluster.of('A').timeout('A').leave('A').messages()).toEqual([])
   })
 
+  const soleVoter = (): Cluster =>
+    Cluster.with(['A'], { learners: ['L'] })
+      .timeout('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
+
+  test('L14: a leader that has stored the promotion of its second voter hands over to it, and cannot lead alone after a restart', () => {
+    const cluster = soleVoter().change('A', ['A', 'L']).propose('A', 'one').drop().leave('A').settle()
+    expect(voters(cluster, 'L')).toEqual(['L'])
+    cluster.cut(['A'], ['L']).restart('A').pass(2_000).propose('L', 'two')
+    expect(cluster.node('A').role.name).not.toBe('leader')
+    expect(cluster.applied('L')).toEqual(['one', 'two'])
+  })
+
+  test('L14: a leader that has not stored the promotion of its second voter does not remove itself', () => {
+    const cluster = soleVoter().slow('A').change('A', ['A', 'L']).settle().leave('A').settle().pass(2_000)
+    expect(cluster.leader).toBe(null)
+    expect(cluster.restart('A').fast('A').pass(2_000).leader).not.toBe(null)
+  })
+
+  test('L14: the leader of two voters hands over while the admission of a learner is in flight', () => {
+    const cluster = Cluster.with(['A', 'B'], { learners: ['L'] })
+      .timeout('A')
+      .settle()
+      .heartbeat('A')
+      .settle()
+    cluster.change('A', ['A', 'B']).settle().slow('A').change('A', ['A', 'B'], ['L']).drop().leave('A').settle()
+    expect(cluster.leader).toBe('B')
+  })
+
   test('L9: a leader that left restarts from its stored state, and rejoins under the new leader without losing agreed entries', () => {
     const cluster = started('A', 'B').propose('A', 'one').settle().heartbeat('A').settle().leave('A').settle().propose('B', 'two')
     cluster.restart('A').pass(2_000)

@@ -193,7 +193,7 @@ function membership(): void {
   leave('to members that stay', { to: 'n9' }, null)
   leave('a leader alone names successors, voters that stay', { to: 'n3', successors: ['n3'] }, null, 'n2')
   leave('it adds its removal only as a leader that committed in its term', { to: 'n3' }, to('n1 n3'), 'n2')
-  leave('it adds its removal only with no change in flight', {}, to('n2 n3'), 'n1', { commitIndex: 5 })
+  leave('it adds its removal only with no change in flight, or as one of two voters on its disk', {}, to('n2 n3'), 'n1', { commitIndex: 5 })
   leave('it removes itself and nobody else, and somebody else votes', {}, to('n1 n2'))
   leave('those that hear of its removal are a majority without it, but not with it', {}, to('n2 n3'))
   row(M.handleFarewell, 'it follows, and the leader is among those that leave', bye)

@@ -1,4 +1,4 @@
-/** Actions for membership changes (dissertation 4.1, 4.2 and the 2015 correction), leadership transfer (3.10) and farewells (L4 to L10). */
+/** Actions for membership changes (dissertation 4.1, 4.2 and the 2015 correction), leadership transfer (3.10) and farewells (L4 to L10, L14). */
 import { action } from './action.ts'
 import { FOLLOWING } from './elections.ts'
 import { configurationOf, inForce, isMajority, isSameEntry, membersOf, termAt } from './state.ts'
@@ -39,10 +39,14 @@ export const changeConfiguration = action<Change>(
 
 /** M13: true if the change removes another voter, and the leader is in every majority of all configurations that could be in effect. */
 function isSafeEarlyRemoval(server: Server, { voters }: Configuration): boolean {
+  return voters.includes(server.id) && voters.length < configurationOf(server).voters.length && isInEveryMajority(server)
+}
+
+function isInEveryMajority(server: Server): boolean {
   const committed = inForce(server.log, server.commitIndex + 1).configuration
   const since = server.log.slice(server.commitIndex).flatMap(({ configuration }) => configuration ?? [])
   const isNeeded = ({ voters: some }: Configuration): boolean => some.includes(server.id) && some.length <= 2
-  return voters.includes(server.id) && voters.length < configurationOf(server).voters.length && [committed, ...since].every(isNeeded)
+  return [committed, ...since].every(isNeeded)
 }
 
 export const stepDown = action<null>(
@@ -104,8 +108,10 @@ export const farewell = action<Leaving>(
       ),
     'it adds its removal only as a leader that committed in its term': ({ server }, { removal }) =>
       removal === null || (server.role === 'leader' && termAt(server.log, server.commitIndex) === server.currentTerm),
-    'it adds its removal only with no change in flight': ({ server }, { removal }) =>
-      removal === null || inForce(server.log).index <= server.commitIndex,
+    'it adds its removal only with no change in flight, or as one of two voters on its disk': ({ server }, { removal }) =>
+      removal === null ||
+      inForce(server.log).index <= server.commitIndex ||
+      (isInEveryMajority(server) && configurationOf(server.disk).voters.length === 2),
     'it removes itself and nobody else, and somebody else votes': ({ server }, { removal }) => {
       if (removal === null) return true
       const next = removal.configuration?.voters ?? []

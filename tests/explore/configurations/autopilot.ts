@@ -55,11 +55,11 @@ export const AUTOPILOT: readonly Model[] = [
     ids: ['n1', 'n2'],
     voters: ['n1'],
     learners: ['n2'],
-    // n2 acked within the last second, but before it had been up for one second.
+    // n2 acked within the last second, but before n1's tab was hidden.
     before: ['timeout n1', 'settle', 'tick n1', 'heartbeat n1', 'settle'],
     tickMs: 700,
     bounds: { heartbeats: 2, changes: 1, crashes: 1, ticks: 1 },
-    changes: advised([tab('n1'), tab('n2')]),
+    changes: advised([{ ...tab('n1'), seen: false, saidAt: 1_000 }, tab('n2')]),
     may: crashEarly(['n2'], 700),
     termMax: 1,
     statesMax: 1_000,

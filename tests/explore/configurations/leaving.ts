@@ -1,7 +1,7 @@
 /** Models in which nodes leave, return and are removed. */
 import { configurationOf } from '../../../shared/raft/node.ts'
 import type { RaftNode } from '../../../shared/raft/node.ts'
-import { without } from '../../../shared/raft/quorum.ts'
+import { membersOf, without } from '../../../shared/raft/quorum.ts'
 import type { Configuration } from '../../../shared/raft/types.ts'
 import { committedConfiguration } from '../state.ts'
 import type { State, Model } from '../state.ts'
@@ -10,6 +10,8 @@ const removals = (leader: RaftNode): readonly Configuration[] =>
   configurationOf(leader)
     .voters.filter(({ node }) => node !== leader.id)
     .map(({ node }) => without(configurationOf(leader), node))
+
+const promotions = (leader: RaftNode): readonly Configuration[] => [{ voters: membersOf(configurationOf(leader)), learners: [] }]
 
 const agreedVoters = (state: State): number => committedConfiguration(state).voters.length
 
@@ -63,6 +65,25 @@ export const LEAVING: readonly Model[] = [
     events: {
       'the learner hears the farewell': ({ places: [n1, n2] }) =>
         n1!.core === null && n2!.core?.role.name === 'follower' && n2!.core.role.leader === null,
+    },
+    asksProgress: true,
+  },
+  {
+    name: 'a sole voter promotes its learner and leaves',
+    ids: ['n1', 'n2'],
+    voters: ['n1'],
+    learners: ['n2'],
+    before: ['timeout n1', 'settle', 'heartbeat n1', 'settle'],
+    bounds: { timeouts: 1, changes: 1, leaves: 1 },
+    changes: promotions,
+    knowsWaiting: true,
+    termMax: 3,
+    statesMax: 40_000,
+    statesMin: 4_892,
+    events: {
+      'the promotion and the removal arrive in one farewell': ({ flight }) =>
+        flight.some(({ message }) => message.type === 'Farewell' && message.append?.entries.length === 2),
+      'the former learner leads and commits alone': (state) => committedConfiguration(state).voters.every(({ node }) => node === 'n2'),
     },
     asksProgress: true,
   },

@@ -14,12 +14,8 @@ import type { Barrier } from '../../../shared/sim/transport.ts'
 import { frameKind } from '../../../shared/wire/envelope.ts'
 import { decodeHello, encodeHello } from '../../../shared/wire/hello.ts'
 import { decodeRecord } from '../../../shared/wire/journal-record.ts'
-import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
+import { fixtureOf } from '../harness/list-or-room.ts'
 import type { RunResult } from '../harness/run-result.ts'
-import type { Browsers } from '../recovery/browsers.ts'
-import { profileOf } from '../recovery/run.ts'
-import { edit } from '../recovery/workload.ts'
-import { RoomBrowsers } from '../room/browsers.ts'
 
 export const KINDS = ['list', 'room', 'kept list'] as const
 export const FAULTS = ['none', 'crashes', 'is partitioned', 'is catching up', 'has protocol 7'] as const
@@ -40,16 +36,9 @@ export interface TransferResult extends Pick<RunResult, 'violation'> {
   readonly waited: Millis
 }
 
-interface Fixture {
-  readonly browsers: Browsers
-  readonly create: (machine: SimMachine) => Promise<void>
-  readonly edit: (page: SimPage) => void
-  readonly hostOf: (page: SimPage) => Host | null
-}
-
 export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): Promise<TransferResult> {
   const simulation = new Simulation({ seed, budget: 400_000, trace: trace ?? null })
-  const { browsers, create, edit, hostOf } = fixtureOf(simulation, kind, seed)
+  const { browsers, create, edit, hostOf } = fixtureOf(simulation, kind === 'room' ? 'room' : 'list', seed)
   const { network } = browsers
   const until = async (what: string, isSo: () => boolean, step: Millis = 50): Promise<void> => {
     const end = simulation.now + 60_000
@@ -119,28 +108,6 @@ export async function runTransferSeed({ seed, kind, fault, trace }: Scenario): P
 }
 
 const FETCHED_IS_CURRENT = 'a fetched log has what was committed before its sender last heard from the leader'
-
-function fixtureOf(simulation: Simulation, kind: Kind, seed: number): Fixture {
-  const profile = { ...profileOf(seed), restAfter: Infinity }
-  if (kind === 'room') {
-    const browsers = new RoomBrowsers(simulation, profile)
-    return {
-      browsers,
-      create: (machine) => browsers.createRoom(machine),
-      edit: (page) => browsers.add(page),
-      hostOf: (page) => browsers.clientOf(page)?.host ?? null,
-    }
-  }
-  const browsers = new CheckedBrowsers(simulation, profile)
-  const prng = simulation.prng('people')
-  let count = 0
-  return {
-    browsers,
-    create: (machine) => browsers.createList(machine),
-    edit: (page) => edit(browsers, page, prng, `text ${++count}`),
-    hostOf: (page) => page.client?.host ?? null,
-  }
-}
 
 /** The commit index in the first record of the machine's only node. */
 function initialCommitIndex({ storage }: SimMachine): number {
