@@ -52,6 +52,10 @@ export const LIMITS = {
   roomTail: 10_000,
   /** How many accesses to a room's state one command may make. That many take less time than an election. */
   roomLooks: 1_000_000,
+  /** The size of a room's command with its patch and answer. Above `entryBytes`, it is logged in parts. */
+  roomChangeBytes: 1024 * 1024,
+  /** The size of the patch of a room's upgrade. A snapshot may have to hold its parts beside the old state. */
+  roomUpgradeBytes: 24 * 1024 * 1024,
   /** The size of a user's presence data in a room, as JSON. It is sent in HELLO. */
   roomShows: 1_024,
   /** The length of a saved recording, in UTF-16 units. */

@@ -14,6 +14,7 @@ import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Device } from '../../shared/wire/hello.ts'
 import type { KnownPeople } from './known-people.ts'
 import type { Waiting } from './types.ts'
+import { baseLevel } from '../../shared/replica/levels.ts'
 
 /** The parts of the room's cluster client that the view reads. */
 export interface RoomClientApi {
@@ -113,7 +114,9 @@ export class RoomViewBuilder {
     const { host, replica, phase, storageError } = client
     const { main, routes } = host
     const isOlder =
-      replica.stop !== null || host.refusedBy === 'protocol' || routes.peers.some(({ hello }) => hello.levels.max > replica.levels.max)
+      replica.stop !== null ||
+      host.refusedBy === 'protocol' ||
+      routes.peers.some(({ hello }) => baseLevel(hello.levels.max) > baseLevel(replica.levels.max))
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
     const now = clock.now()

@@ -19,6 +19,7 @@ import {
   tabOf,
 } from './member-health.ts'
 import type { AutopilotAction, LeaderClusterStatus, AutopilotContext, TabReport } from './member-health.ts'
+import { reaches } from '../replica/levels.ts'
 
 const BUSY_ROUND_TRIP: Millis = 500
 
@@ -45,7 +46,7 @@ export function handOver(node: RaftNode, context: AutopilotContext): AutopilotAc
   if (cluster === null || cluster.isHeldUp) return null
   const { inForce, progress } = cluster
   const couldLead = ({ node: voter, levels }: Member): boolean =>
-    !isLate(voter) && isLive(cluster, voter) && (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex && levels.max >= cluster.level
+    !isLate(voter) && isLive(cluster, voter) && (progress.get(voter)?.matchIndex ?? 0) >= node.commitIndex && reaches(levels, cluster.level)
   const [nearest] = inForce.voters
     .filter(
       (voter) =>

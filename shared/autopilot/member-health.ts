@@ -5,6 +5,7 @@ import type { Progress, RaftNode } from '../raft/node.ts'
 import { silentAfter } from '../raft/adaptive-timeout.ts'
 import { isVoter, majorityOf } from '../raft/quorum.ts'
 import type { Configuration, Index, Member, Millis, NodeId } from '../raft/types.ts'
+import { reaches } from '../replica/levels.ts'
 
 export interface TabReport {
   /** The tab's main node. Only this one asks to become a member. */
@@ -95,7 +96,7 @@ export function couldVote(cluster: LeaderClusterStatus, learner: Member): boolea
   if (tab?.isLeaving === true) return false
   const isCaughtUp = peer !== undefined && peer.matchIndex >= node.commitIndex && isLive(cluster, learner.node)
   // A node that cannot apply the current level must not become leader.
-  const supportsLevel = learner.levels.max >= cluster.level
+  const supportsLevel = reaches(learner.levels, cluster.level)
   return learner.votes && supportsLevel && isAlone && isCaughtUp && now >= promotableFrom(cluster, learner)
 }
 

@@ -10,6 +10,7 @@ import type { Command, Index, Millis, NodeId, Term } from '../raft/types.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
 import type { HostedReplica, LeaderExecution } from './hosted-replica.ts'
 import { commonLevel } from './applier.ts'
+import { capacityOf, isPart, PART_HEADER } from '../raft/proposal.ts'
 
 type AdmissionReplica = Pick<
   HostedReplica<unknown>,
@@ -32,7 +33,7 @@ export class Admission {
   #scanned: Index = 0
   #appended = new Map<string, number>()
   #editedBy: NodeId | null = null
-  #isLevelNeeded = false
+  #neededLevel = 0
   /** The index of the newest level entry that the scan has seen. */
   #levelIndex: Index = 0
   /** For leader execution: the state after the whole log, and after this step's commands too, which the core may still reject. */
@@ -47,9 +48,9 @@ export class Admission {
     return this.#editedBy
   }
 
-  /** True once a command of this term has had to wait for the newest level. */
-  get isLevelNeeded(): boolean {
-    return this.#isLevelNeeded
+  /** The level that a command of this term has had to wait for, or 0. */
+  get neededLevel(): number {
+    return this.#neededLevel
   }
 
   /** Admits inputs and dispatches each refusal: to `own` for this tab's clients, or through `send` to another node. */
@@ -79,22 +80,31 @@ export class Admission {
     const isBehind = completing !== undefined && node.log.base.index > lastApplied
     const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
+    // The core must not reject a completed command, because the next one is completed against its effect.
+    let capacity = capacityOf(node)
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
       const gaps = new Set<string>()
-      const admitCommands = (commands: readonly Command[]): Command[] => {
-        const accepted = commands.filter((command) => {
-          const refusal = this.#check(stepSeqs, command, now)
-          if (refusal === 'known') return false
+      const admitCommands = (commands: readonly Command[]): Command[] =>
+        commands.flatMap((command) => {
+          const { session, seq } = command.header
+          let refusal = this.#check(stepSeqs, command, now)
+          if (refusal === 'known') return []
+          if (refusal === null) {
+            const entries = completing === undefined ? [command] : capacity > 0 ? this.#complete(command, completing) : []
+            capacity -= entries.length
+            if (entries.length > 0) {
+              stepSeqs.set(session, seq)
+              this.#editedBy = to ?? node.id
+              return entries
+            }
+            refusal = { session, seq, reason: 'busy', expected: seq }
+          }
           // Send one refusal per gap. The client resends everything from the gap for each refusal that it receives.
-          const isAlreadyRefused = refusal?.reason === 'gap' && gaps.has(refusal.session)
-          if (refusal?.reason === 'gap') gaps.add(refusal.session)
-          if (refusal !== null && !isAlreadyRefused) refusals.push({ to, refusal })
-          if (refusal === null) this.#editedBy = to ?? node.id
-          return refusal === null
+          if (refusal.reason !== 'gap' || !gaps.has(session)) refusals.push({ to, refusal })
+          if (refusal.reason === 'gap') gaps.add(session)
+          return []
         })
-        return completing === undefined ? accepted : accepted.map((command) => this.#complete(command, completing))
-      }
       if (input.type === 'proposal') return { ...input, commands: admitCommands(input.commands) }
       if (input.type !== 'message' || input.message.type !== 'Propose') return input
       return { ...input, message: { ...input.message, commands: admitCommands(input.message.commands) } }
@@ -102,7 +112,7 @@ export class Admission {
     return { inputs: admitted, refusals }
   }
 
-  /** Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, or its session has expired. */
+  /** Null if the command may be appended. `known` if nothing needs to be done: it is in the log already, its session has expired, or it is a part. */
   #check(
     stepSeqs: Map<string, number>,
     { header, bytes }: Command,
@@ -115,18 +125,17 @@ export class Admission {
   ): RefusedProposal | 'known' | null {
     const { session, seq } = header
     const last = stepSeqs.get(session) ?? this.#last(session)
-    if (seq <= last) return 'known'
+    if (seq <= last || session === PART_HEADER.session) return 'known'
     if (this.#replica.isExpired(session)) return 'known'
     // The session was created in another cluster of the list, whose log time is ahead. A command appended now would never take effect.
     if (last === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
     if (this.#awaitsLevel(node, bytes)) {
-      this.#isLevelNeeded = true
+      this.#neededLevel = this.#replica.onDemand!.levels.max
       return { session, seq, reason: 'busy', expected: seq }
     }
     if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
-    stepSeqs.set(session, seq)
     return null
   }
 
@@ -135,10 +144,16 @@ export class Admission {
     return onDemand !== undefined && !this.#replica.isValid(bytes) && onDemand.isNeededBy(bytes, commonLevel(node, onDemand.levels))
   }
 
-  #complete(command: Command, completing: LeaderExecution<unknown>): Command {
-    const { state, bytes } = completing.complete(this.#states.turn, command.bytes)
+  /** The entries for a command. None if it must wait for a level. */
+  #complete(command: Command, completing: LeaderExecution<unknown>): readonly Command[] {
+    const completion = completing.complete(this.#states.turn, command.bytes)
+    if (typeof completion === 'number') {
+      this.#neededLevel = completion
+      return []
+    }
+    const { state, bytes, parts = [] } = completion
     this.#states = { ...this.#states, turn: state }
-    return { ...command, bytes }
+    return [...parts.map((part) => ({ header: PART_HEADER, bytes: part })), { ...command, bytes }]
   }
 
   /** The newest seq of a session in the log, applied or not. */
@@ -150,7 +165,7 @@ export class Admission {
     if (this.#term !== node.currentTerm) {
       this.#term = node.currentTerm
       this.#appended = new Map()
-      this.#isLevelNeeded = false
+      this.#neededLevel = 0
       this.#levelIndex = 0
       this.#scanned = -1
     }
@@ -163,8 +178,8 @@ export class Admission {
       if (body.type === 'level') this.#levelIndex = index
       if (body.type !== 'command') continue
       const { session, seq } = body.command.header
-      if (seq !== this.#last(session) + 1) continue
-      this.#appended.set(session, seq)
+      if (seq === this.#last(session) + 1) this.#appended.set(session, seq)
+      else if (!isPart(body.command)) continue
       log = completing?.follow(log, body.command.bytes)
     }
     this.#scanned = node.log.lastIndex

@@ -10,6 +10,7 @@ import type { HostOptions } from './options.ts'
 import { membersOf } from '../raft/quorum.ts'
 import type { Input } from '../raft/step.ts'
 import type { HostedReplica } from './hosted-replica.ts'
+import { joinLevels } from '../replica/levels.ts'
 
 type ApplierOptions = Pick<HostOptions, 'replica' | 'proposals' | 'clock' | 'snapshotAfter'>
 
@@ -70,15 +71,15 @@ export class LogMarks {
 
   /**
    * The next mark to append, each at most once per term: marks of earlier leaders were either applied or lost. Only the main node appends
-   * marks, because only its log is applied. `isLevelNeeded`: a command is waiting for the newest level.
+   * marks, because only its log is applied. `neededLevel`: the level that a command is waiting for, or 0.
    */
-  due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, isLevelNeeded = false): Input | null {
+  due(node: RaftNode, isMain: boolean, replica: HostedReplica<unknown>, neededLevel = 0): Input | null {
     const { role, currentTerm } = node
     // A node whose state machine has stopped still stores and votes, but it must not lead.
     if (replica.stop !== null) return node.abstains ? null : { type: 'abstain' }
     if (!isMain || role.name !== 'leader' || role.transfer !== null) return null
     if (currentTerm !== this.#term) [this.#term, this.#checksumAt, this.#level] = [currentTerm, 0, 0]
-    const mark = this.#checksum(replica) ?? this.#raiseLevel(node, replica, isLevelNeeded)
+    const mark = this.#checksum(replica) ?? this.#raiseLevel(node, replica, neededLevel)
     return mark && { type: 'mark', mark }
   }
 
@@ -92,11 +93,11 @@ export class LogMarks {
    * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because the change may be
    * rolled back.
    */
-  #raiseLevel(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, isNeeded: boolean): Mark | null {
+  #raiseLevel(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
     if (isChangeInFlight(node)) return null
-    const common = Math.min(commonLevel(node, levels), isNeeded ? Infinity : (onDemand?.eagerLevel ?? Infinity))
+    const common = Math.min(commonLevel(node, levels), needed > 0 ? Infinity : (onDemand?.eagerLevel ?? Infinity))
     // With leader execution, a newer leader raises the level at once, and older members are asked to reload.
-    const next = completing === undefined ? common : levels.max
+    const next = completing === undefined ? common : joinLevels(level, joinLevels(levels.max, needed))
     if (next <= level || next <= this.#level) return null
     this.#level = next
     return { type: 'level', level: next }

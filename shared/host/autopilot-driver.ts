@@ -12,6 +12,7 @@ import type { Clock, Millis, NodeId } from './ports.ts'
 import { TimerLag, STAYS_LATE } from './timer-lag.ts'
 import type { Routes } from './routes.ts'
 import type { Ticks } from './ticker.ts'
+import { baseLevel, joinLevels, reaches } from '../replica/levels.ts'
 
 const RETRY_MS: Millis = 1_000
 /** Leadership is handed over only after this long without edits, because edits wait during a transfer. */
@@ -98,10 +99,10 @@ export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>
  */
 function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotContext {
   const { voters } = configurationOf(node)
-  const own = voters.find((voter) => voter.node === node.id)?.levels.max ?? Infinity
-  const newest = Math.max(...voters.map(({ levels }) => levels.max))
-  if (newest <= own) return around
-  return { ...withOwnLag(node, around, true), level: newest }
+  const own = voters.find((voter) => voter.node === node.id)?.levels.max
+  const newest = Math.max(...voters.map(({ levels }) => (reaches(levels, around.level) ? baseLevel(levels.max) : 0)))
+  if (own === undefined || newest <= baseLevel(own)) return around
+  return { ...withOwnLag(node, around, true), level: joinLevels(newest, around.level) }
 }
 
 /** Overrides whether the leader's own tab counts as late. */

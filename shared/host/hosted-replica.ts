@@ -43,8 +43,18 @@ export interface LeaderExecution<S> {
   applied(): S
   /** The state after a command that is already in the log. */
   follow(state: S, bytes: Uint8Array): S
-  /** Completes a command against `state`. Must not throw, because every later leader would throw too. */
-  complete(state: S, bytes: Uint8Array): { readonly state: S; readonly bytes: Uint8Array }
+  /**
+   * Completes a command against `state`, or returns the level that the log must reach first. Must not throw, because every later leader
+   * would throw too.
+   */
+  complete(state: S, bytes: Uint8Array): Completion<S> | number
+}
+
+export interface Completion<S> {
+  readonly state: S
+  readonly bytes: Uint8Array
+  /** What does not fit into the command's own entry. Each part gets an entry right before it. */
+  readonly parts?: readonly Uint8Array[]
 }
 
 export interface AppliedEntry<R> {

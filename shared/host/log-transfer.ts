@@ -11,6 +11,7 @@ import { LOG_BYTES, LOG_CHUNK_BYTES, type CommittedLog } from '../wire/log-trans
 import type { HostContext } from './host-context.ts'
 import type { TabId } from './ports.ts'
 import type { PeerTab } from './routes.ts'
+import { reaches } from '../replica/levels.ts'
 
 const LOG_TRANSFER_PROTOCOL = 9
 /** After this many requests, the newcomer joins with an empty log. */
@@ -149,7 +150,7 @@ export class LogSender {
     const { main, routes, options } = this.#host
     const { replica } = options
     const hello = routes.peer(tab)?.hello
-    if (hello?.hosted.length !== 0 || hello.levels.max < replica.level || replica.stop !== null) return null
+    if (hello?.hosted.length !== 0 || !reaches(hello.levels, replica.level) || replica.stop !== null) return null
     if (main === null || !isUpToDate(main)) return null
     const { snapshot, log, commitIndex } = main
     return packLog({ snapshot, entries: log.slice((snapshot?.index ?? 0) + 1, commitIndex) })

@@ -14,6 +14,7 @@ import type { Millis, TabId } from './ports.ts'
 import type { Reports } from './peer-reports.ts'
 import type { PeerTab } from './routes.ts'
 import { LIMITS } from '../limits.ts'
+import { reaches } from '../replica/levels.ts'
 
 type FetchingHost = HostContext & { readonly reports: Reports }
 
@@ -208,7 +209,8 @@ export class StateSender {
   #isTooOld(tab: TabId): boolean {
     const { main, routes, options } = this.#host
     const isVoting = main !== null && routes.hostedBy(tab).some((node) => isVoter(configurationOf(main), node))
-    return !isVoting && (routes.peer(tab)?.hello.levels.max ?? 0) < options.replica.level
+    const levels = routes.peer(tab)?.hello.levels
+    return !isVoting && (levels === undefined || !reaches(levels, options.replica.level))
   }
 
   #mayServe(tab: TabId): boolean {

@@ -10,6 +10,7 @@ import type { Command } from '../raft/types.ts'
 import type { HostOptions } from './options.ts'
 import type { Millis } from './ports.ts'
 import type { NodeRunner } from './node-runner.ts'
+import { isPart } from '../raft/proposal.ts'
 
 /** Retries are limited, because a leader may refuse a command permanently, for example at a lower level. */
 const ATTEMPTS_MAX = 30
@@ -27,7 +28,9 @@ export class TruncatedCommands {
   /** Call for every step that takes effect. */
   record({ log, commitIndex }: RaftNode, { node }: Step): void {
     if (log.lastIndex <= commitIndex || node.log.termAt(log.lastIndex) === log.lastTerm) return
-    const commands = log.slice(commitIndex + 1).flatMap(({ body }) => (body.type === 'command' ? [body.command] : []))
+    const commands = log
+      .slice(commitIndex + 1)
+      .flatMap(({ body }) => (body.type === 'command' && !isPart(body.command) ? [body.command] : []))
     this.#commands = [...this.#commands, ...commands]
     this.#attempts = 0
   }

@@ -4,7 +4,7 @@ import { leaderOf } from './node.ts'
 import type { RaftNode } from './node.ts'
 import { appendAsLeader, send } from './step-context.ts'
 import type { StepContext } from './step-context.ts'
-import type { Command, Mark } from './types.ts'
+import type { Command, Header, Mark } from './types.ts'
 
 /**
  * Handles commands from local clients. A leader appends them and a follower forwards them to its leader. Without a known leader they are
@@ -37,12 +37,22 @@ export function mark(turn: StepContext, mark: Mark): void {
   if (role.name === 'leader' && role.transfer === null) appendAsLeader(turn, [mark])
 }
 
-/** Appends as many commands as `uncommittedMax` allows, and returns how many. */
+/** The header of an entry that holds a part of the next command. No client has this session, and its first number is never used. */
+export const PART_HEADER: Header = { session: 'part', seq: 2, settled: 0 }
+
+export const isPart = ({ header }: Command): boolean => header.session === PART_HEADER.session
+
+/** How many more entries `uncommittedMax` allows. */
+export const capacityOf = ({ settings, log, commitIndex }: RaftNode): number =>
+  Math.max(settings.uncommittedMax - (log.lastIndex - commitIndex), 0)
+
+/** Appends as many commands as `uncommittedMax` allows, and returns how many. A command is never separated from its parts. */
 function accept(turn: StepContext, commands: readonly Command[]): number {
   const { node } = turn
   if (node.role.name !== 'leader' || node.role.transfer !== null) return 0
-  const room = Math.max(node.settings.uncommittedMax - (node.log.lastIndex - node.commitIndex), 0)
-  const accepted = commands.slice(0, room)
+  let end = capacityOf(node)
+  while (end > 0 && end < commands.length && isPart(commands[end - 1]!)) end++
+  const accepted = commands.slice(0, end)
   appendAsLeader(
     turn,
     accepted.map((command) => ({ type: 'command', command })),

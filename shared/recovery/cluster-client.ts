@@ -37,6 +37,7 @@ import type { NodeRecord } from '../supervisor/ports.ts'
 import { ClusterSwitch } from './cluster-switch.ts'
 import { storedNodes } from './node-records.ts'
 import type { PeerTab } from '../host/routes.ts'
+import { reaches } from '../replica/levels.ts'
 
 const TICK_MS: Millis = 500
 const IDLE_TICK_MS: Millis = 5_000
@@ -340,5 +341,5 @@ function refuseOlderBuilds({ main, cluster: here, options, routes }: Host, now: 
     if (cluster === here) return !hosted.some(({ node }) => isVoter(configurationOf(main), node))
     return cluster !== null && led !== undefined && (here < cluster || isLeaderless)
   }
-  for (const peer of routes.peers) if (peer.hello.levels.max < replica.level && wouldJoin(peer)) transport.refuse(peer.tab, 'protocol')
+  for (const peer of routes.peers) if (!reaches(peer.hello.levels, replica.level) && wouldJoin(peer)) transport.refuse(peer.tab, 'protocol')
 }

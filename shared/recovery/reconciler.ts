@@ -21,6 +21,7 @@ import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 import { forgetNode, markAsMerged } from './node-records.ts'
+import { baseLevel } from '../replica/levels.ts'
 
 /**
  * A new single-voter cluster may be lost with that voter. So a merged log is retained until this browser votes in the new cluster, or for
@@ -187,7 +188,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
    * takes.
    */
   #isAhead({ replica }: PreviousLog<M>): boolean {
-    return replica.level > this.#supervisor.replica.level
+    return baseLevel(replica.level) > baseLevel(this.#supervisor.replica.level)
   }
 
   /** True if the lock of this node is free or held here. */

@@ -5,6 +5,7 @@ import type { Batch, Hashing } from './checksum.ts'
 import type { StateMachine, ReplicaEntry, ReplicaHeader, Union } from './state-machine.ts'
 import { isTime, Sessions } from './sessions.ts'
 import type { SessionLimits, SessionTable } from './sessions.ts'
+import { formatOf, joinLevels, reaches } from './levels.ts'
 
 /** The level of a log that has no level entry yet. */
 const FIRST_LEVEL = 1
@@ -161,6 +162,7 @@ export class Replica<R> {
       sessions: this.#sessions.snapshot(),
       ...(this.#level >= this.#limits.from && { forgottenAt: this.#sessions.forgottenAt }),
       machine: this.#machine.snapshot(),
+      ...(formatOf(this.#level) > 1 && { extension: this.#machine.extension?.() }),
     }
   }
 
@@ -169,20 +171,20 @@ export class Replica<R> {
    * once.
    */
   restore(snapshot: unknown): boolean {
-    const { version, lastApplied, level, time, sessions, forgottenAt, machine, history } = Object(snapshot) as Readonly<
+    const { version, lastApplied, level, time, sessions, forgottenAt, machine, extension, history } = Object(snapshot) as Readonly<
       Record<string, unknown>
     >
     if (version !== 1 || !isCount(lastApplied) || !isCount(level) || level < FIRST_LEVEL || !isTime(time)) return false
     if (level >= this.#limits.from !== (forgottenAt !== undefined)) return false
     const restored = Sessions.restore({ sessions, forgottenAt }, this.#limits, (value) => this.#machine.readResult(value))
-    if (restored === null || !this.#machine.restore(machine)) return false
+    if (restored === null || !this.#machine.restore(machine, formatOf(level) === 2 ? extension : undefined)) return false
     this.#machine.history?.restore(history)
     this.#sessions = restored
     this.#lastApplied = lastApplied
     this.#level = level
     this.#time = time
     // A build that does not have this level applies nothing more.
-    this.#stop = level > this.levels.max ? { type: 'level', level } : null
+    this.#stop = reaches(this.levels, level) ? null : { type: 'level', level }
     this.#checksums.clear()
     return true
   }
@@ -203,9 +205,10 @@ export class Replica<R> {
     }
   }
 
-  #raiseLevel(level: number): Outcome<R> {
-    if (level > this.levels.max) return { type: 'stopped', stop: { type: 'level', level } }
-    if (!(level > this.#level)) return { type: 'none' }
+  #raiseLevel(logged: number): Outcome<R> {
+    const level = joinLevels(this.#level, logged)
+    if (!reaches(this.levels, level)) return { type: 'stopped', stop: { type: 'level', level } }
+    if (level === this.#level) return { type: 'none' }
     this.#level = level
     if (level >= this.#limits.from) this.#sessions.beginExpiry()
     return { type: 'level', level }
@@ -253,7 +256,7 @@ export class Replica<R> {
   }
 
   #supports(level: number): boolean {
-    return this.levels.min <= level && level <= this.levels.max
+    return this.levels.min <= level && reaches(this.levels, level)
   }
 }
 

@@ -36,8 +36,10 @@ export interface StateMachine<R> {
    * values.
    */
   snapshot(): unknown
+  /** The state that format 2 adds. It has its own field in a snapshot, which older builds ignore. */
+  extension?(): unknown
   /** Replaces the state with a snapshot. Returns false, and changes nothing, if the value is not a valid snapshot. */
-  restore(snapshot: unknown): boolean
+  restore(snapshot: unknown, extension?: unknown): boolean
   /** Checks a result from a snapshot, and returns it with its keys in the order that `apply` gives them. Null if it is not a result. */
   readResult(value: unknown): R | null
   readonly history?: MachineHistory

@@ -71,7 +71,7 @@ export function isAnswer(value: unknown): value is RoomAnswer {
 }
 
 function read(bytes: Uint8Array): readonly [RoomCall | null, ...unknown[]] {
-  const unpacked = unpack(bytes, LIMITS.entryBytes)
+  const unpacked = unpack(bytes, LIMITS.roomChangeBytes)
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
   const [, name, argument, by, version, patch, answer, , errorFields] = unpacked.value as readonly unknown[]
   if (typeof name !== 'string' || typeof by !== 'string' || !Number.isSafeInteger(version)) return [null]

@@ -2,35 +2,50 @@
  * The replica of a room. The leader runs each command once and logs the resulting patch, which all others apply. So commands may use clocks
  * and random numbers, and tabs of an older version follow newer rules.
  */
-import type { LeaderExecution } from '../host/hosted-replica.ts'
+import type { AppliedEntry, Completion, LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
 import { LIMITS } from '../limits.ts'
+import { isPart } from '../raft/proposal.ts'
+import type { Entry } from '../raft/types.ts'
+import type { Batch } from '../replica/checksum.ts'
+import { formatOf, joinLevels, withFormat } from '../replica/levels.ts'
+import { pack } from '../wire/msgpack.ts'
 import { packState } from '../wire/snapshot.ts'
 import { CommandRunner, type Rules } from './command-runner.ts'
 import { isFrozenWithin, TOO_DEEP } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import type { CommandHistory } from './history.ts'
-import { LOST, PatchMachine, type RoomValue } from './patch-machine.ts'
-import { compare, fits, type Patch } from './patch.ts'
-import { packCompleted, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { splitIntoParts } from './parts.ts'
+import { LOST, PatchMachine, valueAfter, type RoomPosition, type RoomValue } from './patch-machine.ts'
+import { compare, fits, largestPath } from './patch.ts'
+import { packCall, packCompleted, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { Upgrade, type UpgradeChange } from './upgrade.ts'
 
 export { call, type Rules } from './command-runner.ts'
 
 /** Version 1 maps to level 3, from which the host stays connected to tabs of other clusters, as it does for lists. */
 const levelOf = (version: number): number => 2 + version
 
-/** The same in all tabs of a room, except for the newest level, which follows from the version of the app. */
-export function replicationOf(version: number, { sessions, ...others }: Omit<ReplicaSettings, 'levels'>): ReplicaSettings {
-  return { ...others, levels: { min: 1, max: levelOf(version) }, sessions: { ...sessions, from: 1 } }
+/** The newest room format that this build can apply. */
+const FORMAT = 2
+
+type RoomCompletion = Completion<RoomPosition> | number
+
+/**
+ * The same in all tabs of a room, except for the newest level, which follows from the version of the app. `format`: the lowest room format
+ * in which the app works. A leader goes beyond it only for a command that needs it (O11).
+ */
+export function replicationOf(version: number, { sessions, ...others }: Omit<ReplicaSettings, 'levels'>, format = 1): ReplicaSettings {
+  return { ...others, levels: { min: FORMAT, max: withFormat(levelOf(version), format) }, sessions: { ...sessions, from: 1 } }
 }
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
-  override readonly completing: LeaderExecution<RoomValue>
+  override readonly completing: LeaderExecution<RoomPosition>
   readonly #machine: PatchMachine
   readonly #rules: Rules
   readonly #runner: CommandRunner
-  #upgradedCache: { readonly of: RoomValue; readonly state: unknown } | null = null
+  #upgrade: Upgrade | null = null
 
   constructor(settings: ReplicaSettings, rules: Rules) {
     const machine = new PatchMachine()
@@ -39,9 +54,9 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     this.#rules = rules
     this.#runner = new CommandRunner(rules)
     this.completing = {
-      applied: () => machine.kept,
-      follow: (kept, bytes) => machine.after(kept, bytes),
-      complete: (kept, bytes) => this.#complete(kept, bytes),
+      applied: () => machine.position,
+      follow: (position, bytes) => machine.after(position, bytes),
+      complete: ({ value }, bytes) => this.#complete(value, bytes),
     }
   }
 
@@ -53,9 +68,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   /** The agreed state, migrated locally to this app version even if the room has not been upgraded yet. */
   get agreed(): unknown {
-    const { kept } = this.#machine
-    if (this.#upgradedCache?.of !== kept) this.#upgradedCache = { of: kept, state: this.#runner.upgraded(kept) }
-    return this.#upgradedCache.state
+    return this.#upgradeOf(this.#machine.kept).state
   }
 
   get history(): CommandHistory {
@@ -78,35 +91,77 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   /** False while the command must wait for a leader that runs its version of the app. */
   override isValid(bytes: Uint8Array): boolean {
     const given = readCall(bytes)
-    return this.stop === null && this.level === this.levels.max && (given === null || given.version <= this.#rules.version)
+    const isRaised = this.level === joinLevels(this.level, this.levels.max)
+    return this.stop === null && isRaised && (given === null || given.version <= this.#rules.version)
   }
 
   override decide(): RoomAnswer {
     return LOST
   }
 
-  #complete(kept: RoomValue, bytes: Uint8Array): { readonly state: RoomValue; readonly bytes: Uint8Array } {
+  /** A part changes no session, so the rest of the replica sees an empty entry. */
+  override apply(entry: Entry, batch?: Batch): AppliedEntry<RoomAnswer> | null {
+    const { body } = entry
+    if (body.type !== 'command' || !isPart(body.command) || this.#format === 1 || this.stop !== null) return super.apply(entry, batch)
+    this.#machine.addPart(body.command.bytes)
+    return super.apply({ ...entry, body: { type: 'noop' } }, batch)
+  }
+
+  get #format(): number {
+    return formatOf(this.level)
+  }
+
+  #upgradeOf(kept: RoomValue): Upgrade {
+    if (this.#upgrade?.of !== kept) this.#upgrade = new Upgrade(kept, this.#runner, this.#rules.version)
+    return this.#upgrade
+  }
+
+  #complete(kept: RoomValue, bytes: Uint8Array): RoomCompletion {
     const given = readCall(bytes) ?? { name: '', argument: null, by: '', version: 1 }
     try {
-      const { state, answer, told } = this.#runner.run(this.#runner.upgraded(kept), given, kept[1])
-      const patch = compare(kept, [state, told, this.#rules.version])
-      return this.#toEntry(kept, given, patch, answer)
+      const upgrade = kept[2] === this.#rules.version ? noUpgrade(kept) : this.#upgradeOf(kept).change
+      const { state, answer, told } = this.#runner.run(upgrade.value[0], given, kept[1])
+      return this.#toEntries(kept, upgrade, given, [state, told, this.#rules.version, kept[3]], answer)
     } catch (error) {
-      return this.#toEntry(kept, given, [], refusalOf(error))
+      return this.#toEntries(kept, noUpgrade(kept), given, kept, refusalOf(error))
     }
   }
 
-  #toEntry(kept: RoomValue, given: RoomCall, patch: Patch, answer: RoomAnswer): { readonly state: RoomValue; readonly bytes: Uint8Array } {
-    if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1))
-      return this.#toEntry(kept, given, [], [1, `The state ${TOO_DEEP}`])
-    const bytes = packCompleted({ ...given, patch, answer })
-    // The refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command
+  /** Logs the upgrade of `kept`, and the command's change from there to `next`. Throws if that change is too deep or too large. */
+  #toEntries(
+    kept: RoomValue,
+    upgrade: UpgradeChange,
+    given: RoomCall,
+    next: RoomValue,
+    answer: RoomAnswer,
+    canMove = this.#format > 1,
+  ): RoomCompletion {
+    const patch = compare(upgrade.value, next, canMove)
+    if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1)) throw new Error(`The state ${TOO_DEEP}`)
+    const completed = packCompleted({ ...given, patch, answer })
+    if (completed.length > LIMITS.roomChangeBytes) {
+      if (canMove)
+        throw new Error(tooLargeMessage(completed.length, pack(answer).length > completed.length / 2 ? 'its answer' : largestPath(patch)))
+      return this.#toEntries(kept, upgrade, given, next, answer, true)
+    }
+    const [submitted, isSmallUpgrade] = [packCall(given), upgrade.bytes.length < LIMITS.entryBytes]
+    // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command
     // without its argument.
-    if (bytes.length > LIMITS.entryBytes)
-      return this.#toEntry(kept, { ...given, name: '', argument: null }, [], [1, tooLargeMessage(bytes.length)])
-    return { bytes, state: this.#machine.complete(kept, bytes, patch) }
+    if (answer[0] === 1 && completed.length > LIMITS.entryBytes && (given.name !== '' || given.argument !== null || given.by !== ''))
+      return this.#toEntries(kept, upgrade, { name: '', argument: null, by: '', version: 1 }, next, answer)
+    if (submitted.length > LIMITS.entryBytes) throw new Error('The argument is too large.')
+    const whole =
+      upgrade.patch.length === 0 ? completed : isSmallUpgrade && packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer })
+    const isWhole = whole !== false && whole.length <= LIMITS.entryBytes
+    if (this.#format === 1 && (canMove || !isWhole || next[3] !== null)) return withFormat(this.level, 2)
+    const [bytes, value] = [isWhole ? whole : submitted, valueAfter(upgrade.value, patch, 2)]
+    this.#machine.expect(bytes, completed, kept, value)
+    return { state: { value, parts: [] }, bytes, parts: isWhole ? [] : splitIntoParts({ upgrade: upgrade.bytes, completed }) }
   }
 }
 
-const tooLargeMessage = (bytes: number): string =>
-  `This command changes and returns ${Math.ceil(bytes / 1024)} KB, and there is room for ${LIMITS.entryBytes / 1024}. Change less at once.`
+const EMPTY_PATCH = pack([])
+const noUpgrade = (value: RoomValue): UpgradeChange => ({ value, patch: [], bytes: EMPTY_PATCH })
+
+const tooLargeMessage = (bytes: number, largest: string): string =>
+  `This command changes and returns ${Math.ceil(bytes / 1024)} KB, and there is room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in ${largest}.`

@@ -23,7 +23,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/raft': { ours: ['shared/assert.ts'], packages: [] },
   'shared/replica': { ours: ['shared/assert.ts'], packages: [] },
   'shared/list': { ours: ['shared/assert.ts', 'shared/replica/state-machine.ts', 'shared/limits.ts'], packages: [] },
-  'shared/autopilot': { ours: ['shared/raft', 'shared/limits.ts'], packages: [] },
+  'shared/autopilot': { ours: ['shared/raft', 'shared/replica/levels.ts', 'shared/limits.ts'], packages: [] },
   'shared/trace': { ours: ['shared/raft'], packages: [] },
   'shared/wire': {
     ours: ['shared/assert.ts', 'shared/raft', 'shared/trace', 'shared/limits.ts'],

@@ -17,7 +17,7 @@ const GAP_APPLIED = sessions(
 )
 const REPEAT_APPLIED = sessions('if (seq === last + 1)', 'if (seq >= last && seq > 0)', 'classify')
 const GAP_PASSES = gate('if (seq > last + 1) return', 'if (seq < 0) return', '#check')
-const REPEAT_PASSES = gate("if (seq <= last) return 'known'", '', '#check')
+const REPEAT_PASSES = gate('seq <= last || ', '', '#check')
 
 const REPLICAS: readonly Mutant[] = [
   mutant('a sequence number may be skipped', 'thesis 6.3', GAP_APPLIED),
@@ -66,7 +66,7 @@ const REPLICAS: readonly Mutant[] = [
   mutant(
     'a level that this build does not know counts as its own',
     'ours',
-    replica("if (level > this.levels.max) return { type: 'stopped', stop: { type: 'level', level } }\n", '', '#raiseLevel'),
+    replica("if (!reaches(this.levels, level)) return { type: 'stopped', stop: { type: 'level', level } }\n", '', '#raiseLevel'),
   ),
   mutant(
     'commands are applied at a level that this build does not have',
@@ -77,7 +77,7 @@ const REPLICAS: readonly Mutant[] = [
       '#applyNext',
     ),
   ),
-  mutant('a level may fall', 'ours', replica("if (!(level > this.#level)) return { type: 'none' }\n", '', '#raiseLevel')),
+  mutant('a level may fall', 'ours', replica('joinLevels(this.#level, logged)', 'logged', '#raiseLevel')),
   mutant(
     'a replica that stopped still applies entries',
     'ours',
@@ -132,7 +132,7 @@ const GATES: readonly Mutant[] = [
     'ours',
     gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
   ),
-  mutant('of commands in one turn each is judged alone', 'ours', gate('    stepSeqs.set(session, seq)\n', '', '#check')),
+  mutant('of commands in one turn each is judged alone', 'ours', gate('    stepSeqs.set(session, seq)\n', '', 'admitCommands')),
   mutant(
     'the leader appends commands that no replica can apply',
     'ours',
@@ -145,7 +145,7 @@ const GATES: readonly Mutant[] = [
   mutant(
     'a client that sent a gap is told so once for each command after it',
     'ours',
-    gate('if (refusal !== null && !isAlreadyRefused)', 'if (refusal !== null)', 'admitCommands'),
+    gate("if (refusal.reason !== 'gap' || !gaps.has(session))", '', 'admitCommands'),
   ),
   mutant('a gap names the wrong place', 'ours', gate("reason: 'gap', expected: last + 1 }", "reason: 'gap', expected: seq }", '#check')),
   mutant(
@@ -160,7 +160,7 @@ const GATES: readonly Mutant[] = [
   mutant(
     'any number of entries may be uncommitted',
     'ours',
-    core('commands.slice(0, room)', 'commands.slice(0, Math.max(room, Infinity))', 'accept'),
+    core('commands.slice(0, end)', 'commands.slice(0, Math.max(end, Infinity))', 'accept'),
   ),
   mutant(
     'committed entries count as uncommitted',

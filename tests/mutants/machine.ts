@@ -94,7 +94,11 @@ export const MACHINE: readonly Mutant[] = [
     'ours',
     election("if (node.role.name !== 'follower') becomeFollower(turn, node.currentTerm, null)\n}", '}', 'abstain'),
   ),
-  mutant('a learner of an old build is promoted', 'ours', members('learner.levels.max >= cluster.level', 'cluster.level > 0', 'couldVote')),
+  mutant(
+    'a learner of an old build is promoted',
+    'ours',
+    members('reaches(learner.levels, cluster.level)', 'cluster.level > 0', 'couldVote'),
+  ),
   mutant(
     'the older of two tabs decides what a node can apply',
     'ours',

@@ -21,7 +21,11 @@ export const PUNCTUALITY: readonly Mutant[] = [
     'ours',
     autopilot('?.matchIndex ?? 0) >= node.commitIndex', '?.matchIndex ?? 0) >= 0', 'couldLead'),
   ),
-  mutant('a late leader hands over to an older build than the list', 'ours', autopilot(' && levels.max >= cluster.level', '', 'couldLead')),
+  mutant(
+    'a late leader hands over to an older build than the list',
+    'ours',
+    autopilot(' && reaches(levels, cluster.level)', '', 'couldLead'),
+  ),
   mutant('a late leader hands over to the farthest', 'ours', autopilot('a.distance - b.distance', 'b.distance - a.distance', 'handOver')),
   mutant(
     'a late leader hands over again and again',

@@ -9,6 +9,7 @@ import { missingCommands } from '../../shared/room/missing-commands.ts'
 import { packCall } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packState, unpackState } from '../../shared/wire/snapshot.ts'
+import { applyAlone } from '../../shared/room/apply-alone.ts'
 
 interface Talk {
   said: unknown[]
@@ -24,13 +25,7 @@ function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
 }
 
 function run(room: RoomReplica, calls: readonly NumberedCall[]): readonly Entry[] {
-  return calls.map(({ session, seq, ...call }) => {
-    const { bytes } = room.completing.complete(room.completing.applied(), packCall(call))
-    const body = { type: 'command', command: { header: { session, seq, settled: seq - 1 }, bytes } } as const
-    const entry = { index: room.lastApplied + 1, term: 1, time: 0, body }
-    room.apply(entry)
-    return entry
-  })
+  return calls.flatMap(({ session, seq, ...call }) => applyAlone(room, { header: { session, seq, settled: seq - 1 }, bytes: packCall(call) }))
 }
 
 function callOf(session: string, seq: number, argument: unknown, name = 'say'): NumberedCall {

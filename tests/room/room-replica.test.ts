@@ -97,11 +97,11 @@ test("the optimistic state includes pending commands, and converges after anothe
   expect([(alone!.replica.agreed as Counter).count, expected()]).toEqual([3, 3])
 })
 
-test('O2: a command whose patch exceeds the entry size is refused with a message that states the limit', async () => {
+test('O2: a command whose patch exceeds the limit is refused with a message that states the limit and the path', async () => {
   const rooms = await Rooms.begin(START, RULES)
   const tab = await rooms.tab(rooms.first, 'ada')
-  const [isRefused, why] = await rooms.submitAndWait(tab, 'grow', 5_000)
-  expect([isRefused, why]).toEqual([1, expect.stringContaining(`room for ${LIMITS.entryBytes / 1024}`)])
+  const [isRefused, why] = await rooms.submitAndWait(tab, 'grow', 150_000)
+  expect([isRefused, why]).toEqual([1, expect.stringContaining(`room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in state.prng.`)])
   expect(await rooms.submitAndWait(tab, 'add')).toEqual([0, 1])
 })
 

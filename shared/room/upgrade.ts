@@ -1,0 +1,66 @@
+/** The upgrade of one replicated value to this app version (O4). */
+import { LIMITS } from '../limits.ts'
+import { pack } from '../wire/msgpack.ts'
+import type { CommandRunner } from './command-runner.ts'
+import { TOO_DEEP } from './draft.ts'
+import { refusalOf } from './errors.ts'
+import { valueAfter, type RoomValue } from './patch-machine.ts'
+import { compare, fits, type Patch } from './patch.ts'
+
+export interface UpgradeChange {
+  /** The value after the patch. */
+  readonly value: RoomValue
+  readonly patch: Patch
+  /** The packed patch. */
+  readonly bytes: Uint8Array
+}
+
+/**
+ * Computes each result once. A large upgrade takes longer than an election timeout, so without the cache every leader would be deposed
+ * before it had logged the upgrade.
+ */
+export class Upgrade {
+  readonly of: RoomValue
+  /** The upgraded state, or the old one if the app's `upgrade` threw. */
+  readonly state: unknown
+  readonly #version: number
+  #change: UpgradeChange | Error | undefined
+
+  constructor(of: RoomValue, runner: CommandRunner, version: number) {
+    this.of = of
+    this.#version = version
+    try {
+      this.state = runner.upgraded(of)
+    } catch (error) {
+      this.state = of[0]
+      this.#change = this.#failure(refusalOf(error)[1])
+    }
+  }
+
+  /** Throws if the upgrade cannot be logged. */
+  get change(): UpgradeChange {
+    this.#change ??= this.#compute()
+    if (this.#change instanceof Error) throw this.#change
+    return this.#change
+  }
+
+  #compute(): UpgradeChange | Error {
+    const { of, state } = this
+    const changes = compare(of, [state, of[1], this.#version, of[3]])
+    if (!changes.every(fits)) return this.#failure(`The state ${TOO_DEEP}`)
+    // Each change repeats its path, so a patch can be larger than the whole state.
+    const replacement: Patch = [
+      [[0], state],
+      [[2], this.#version],
+    ]
+    for (const patch of [changes, replacement]) {
+      const bytes = pack(patch)
+      if (bytes.length <= LIMITS.roomUpgradeBytes) return { value: valueAfter(of, patch, 2), patch, bytes }
+    }
+    return this.#failure(`The state exceeds ${LIMITS.roomUpgradeBytes / 2 ** 20} MB.`)
+  }
+
+  #failure(why: string): Error {
+    return new Error(`\`upgrade\` from version ${this.of[2]} to ${this.#version} failed: ${why}`)
+  }
+}
