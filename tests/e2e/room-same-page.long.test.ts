@@ -1,0 +1,129 @@
+/** Several calls of `openRoom` in one page, the option `as`, and the page's URL under a router. */
+import type { Page } from 'playwright-core'
+import { afterAll, expect, test } from 'vitest'
+import { RoomEnvironment, SEATS, type SomeRoom } from '../support/room-tab.ts'
+
+declare const room: SomeRoom
+
+const environment = new RoomEnvironment()
+afterAll(() => environment.close())
+
+/** Runs statements in the page, where `seats` holds the test app's options. */
+const run = (page: Page, statements: string): Promise<unknown> => page.evaluate(`(async (seats) => { ${statements} })(${SEATS})`)
+const DICE = '{ start: { seats: {}, count: 0 }, commands: { roll: () => 6 } }'
+const TABS = `(await navigator.locks.query()).held.filter(({ name }) => name.startsWith('tab:')).length`
+
+function warningsOf(page: Page): readonly string[] {
+  const warnings: string[] = []
+  page.on('console', (message) => message.type() === 'warning' && warnings.push(message.text()))
+  return warnings
+}
+
+async function linkAfter(page: Page, navigate: () => Promise<unknown>): Promise<unknown> {
+  await Promise.all([page.waitForEvent('load'), navigate()])
+  return page.evaluate('opened.then(({ link }) => new URL(link).hash)')
+}
+
+test('a second openRoom in a page replaces the commands without a second member, and each handle leaves only for itself', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const warnings = warningsOf(page)
+  await run(page, `room.show({ name: 'Ada L.' }); window.second = await openRoom({ ...seats, commands: { take: seats.commands.take, count: (state) => (state.count += 10), fresh: () => 'new' } })`)
+  expect(await run(page, `return [await room.do.count(), await second.do.fresh(), await room.do.where(), second.me.name, ${TABS}]`)).toEqual([10, 'new', 'Ada', 'Ada L.', 1])
+  await run(page, 'await second.leave(); await second.leave()')
+  await expect(run(page, 'await second.do.count()')).rejects.toThrow('left the room')
+  expect(await run(page, 'return room.do.count()')).toBe(20)
+  await run(page, 'await room.leave()')
+  await expect.poll(() => run(page, `return ${TABS}`)).toBe(0)
+  expect(await run(page, 'return (await openRoom(seats)).do.count()')).toBe(21)
+  expect(warnings).toEqual([])
+  await page.close()
+})
+
+test('open, leave and open at once, as under StrictMode, create a single room that stays open', async () => {
+  const { page } = await environment.open('A', 'Ada', '', SEATS.replace('start:', "link: '', start:"))
+  const statements = `
+    const first = openRoom(seats)
+    const left = first.then((one) => one.leave())
+    const second = await openRoom(seats)
+    await left
+    return [(await first).link === second.link, second.link === location.href, second.link === room.link, await second.do.count()]`
+  expect(await run(page, statements)).toEqual([true, true, false, 1])
+  await page.close()
+})
+
+test('a second openRoom with a higher version upgrades the room, and a pending command still answers its caller', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const warnings = warningsOf(page)
+  const statements = `
+    const pending = room.do.take(1)
+    const second = await openRoom({ ...seats, version: 2, upgrade(state) { state.count += 100 } })
+    return [await pending, await second.do.count(), await room.do.count(), room.waiting]`
+  expect(await run(page, statements)).toEqual([{ yours: 1 }, 101, 102, null])
+  expect(warnings).toEqual([])
+  await page.close()
+})
+
+test('`as` opens a room as another person with its own storage and vote, and stays out of the link', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  await run(page, `history.replaceState(null, '', location.href.replace('#', '&as=b:n#')); window.ben = await openRoom({ ...seats, as: 'b:n' })`)
+  await expect.poll(() => run(page, 'return room.people.length')).toBe(2)
+  const id = await run(page, 'await ben.do.take(1); return ben.me.id')
+  expect(await run(page, 'return room.do.take(1)')).toEqual({ takenBy: id })
+  expect(await run(page, 'return ben.link')).toBe(await page.evaluate(() => room.link))
+  expect(page.url()).toContain('as=b:n')
+  const elsewhere = await environment.open('A', 'Ada', page.url(), SEATS.replace('start:', "as: 'b:n', start:"))
+  expect((await elsewhere.view()).people[0]!.id).toBe(id)
+  await run(page, 'await room.leave(); await ben.leave()')
+  await page.close()
+  // Only a voter with its own copy can continue alone after a reload.
+  await elsewhere.page.reload()
+  expect(await elsewhere.page.evaluate('opened.then((room) => room.do.take(1))')).toEqual({ takenBy: id })
+  await elsewhere.page.close()
+})
+
+test('a second app in the same page is warned about, and the commands of both work', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const warnings = warningsOf(page)
+  expect(await run(page, `const dice = await openRoom(${DICE}); return [await dice.do.roll(), await room.do.count()]`)).toEqual([6, 1])
+  expect(warnings).toEqual([expect.stringMatching(/two apps .* \[take, count, .*\] and \[roll\]/)])
+  await page.close()
+})
+
+test("another app's link is warned about, by the commands of a connected member or by the stored state", async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const warnings = warningsOf(page)
+  const link = page.url()
+  const extended = await environment.open('A', 'Ben', link, SEATS.replace('commands: {', "as: 'ben', commands: { more() {},"))
+  await expect.poll(() => run(page, 'return room.people.length')).toBe(2)
+  expect(warnings).toEqual([])
+  const dice = await environment.open('A', 'Cy', link, DICE.replace('start:', "as: 'cy', start:"))
+  await expect.poll(() => warnings).toEqual([expect.stringContaining('[roll]')])
+  await Promise.all([extended.page.close(), dice.page.close()])
+  const statements = `const own = await openRoom({ ...seats, link: '' }); await own.leave()
+    await openRoom({ start: { board: [] }, commands: {}, link: own.link })`
+  await run(page, statements)
+  expect(warnings[1]).toContain('[board] and [seats, count]')
+  await page.close()
+})
+
+test.each(['pushState', 'replaceState'])('after history.%s the room stays in the URL and survives a reload', async (method) => {
+  const { page } = await environment.open('A', 'Ada')
+  const { hash } = new URL(page.url())
+  await run(page, `history.${method}({ route: 1 }, '', '/results' + location.search)`)
+  await page.waitForURL((url) => url.pathname === '/results' && url.hash === hash)
+  expect(await run(page, 'return history.state')).toEqual({ route: 1 })
+  expect(await linkAfter(page, () => page.reload())).toBe(hash)
+  expect(await linkAfter(page, () => page.goto(page.url().split('#')[0]!))).not.toBe(hash)
+  await page.close()
+})
+
+test('an app still gets a new room if it removes the fragment and reloads, or routes elsewhere and leaves', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const { hash } = new URL(page.url())
+  const second = await linkAfter(page, () => run(page, `history.replaceState(null, '', location.search); location.reload()`))
+  expect(second).not.toBe(hash)
+  await run(page, `history.pushState(null, '', '/home')`)
+  await page.waitForURL(/home#/)
+  expect(await run(page, 'await room.leave(); return location.hash')).toBe('')
+  await page.close()
+})
