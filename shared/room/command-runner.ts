@@ -1,6 +1,6 @@
 /** Runs an app's commands and its `upgrade` on a state, and keeps the clock that commands read. */
 import type { Millis } from '../host/ports.ts'
-import { edit, type Edited } from './draft.ts'
+import { argumentOf, edit, type Edited } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
@@ -27,7 +27,7 @@ export interface Rules extends ScheduleRules {
 
 /** Commands may call each other: `this.take(state, seat, context)`. */
 export function call({ commands }: Rules, name: string, state: unknown, argument: unknown, context: Context): unknown {
-  return commands[name]!.call(commands, state as never, argument as never, context)
+  return commands[name]!.call(commands, state as never, argumentOf(argument) as never, context)
 }
 
 export class CommandRunner {

@@ -1,5 +1,6 @@
 /** Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are shared. */
 import { LIMITS } from '../limits.ts'
+import { hideInherited, HIDING_PROTOTYPE, inherited, runHidingInherited } from './inherited-keys.ts'
 
 /** An object or an array. */
 export type Branch = Record<string, unknown>
@@ -22,11 +23,24 @@ interface Draft {
 /** A path into a value, as a linked list from the innermost key. It is turned into a string only for an error. */
 type ValuePath = readonly [within: ValuePath, key: string] | string
 
-/** Runs `change` on a draft of `state`. Rethrows its exceptions, leaving no new state. */
-export function edit<S>(state: S, change: (draft: S) => unknown): Edited<S> {
+const NO_PROTO = 'Prefix keys that users type, or use ids'
+
+/**
+ * Runs `change` on a draft of `state`, which it may read `maxReads` times. Rethrows its exceptions, leaving no new state. `change` runs
+ * twice if it uses `hasOwnProperty` as a key.
+ */
+export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: number = LIMITS.roomLooks): Edited<S> {
   const drafts = new Map<unknown, Draft>()
-  const draft = drafted(state, drafts) as S
-  const answer = change(draft)
+  const run = (): readonly [draft: S, answer: unknown] => {
+    const draft = drafted(state, drafts, maxReads) as S
+    try {
+      return [draft, change(draft)]
+    } catch (error) {
+      if (!isBranch(error) || error['name'] !== 'DataCloneError') throw error
+      throw new Unfit('structuredClone cannot copy the state in a command. Use JSON.parse(JSON.stringify(value)).')
+    }
+  }
+  const [draft, answer] = runHidingInherited(run, (value) => drafts.has(value))
   if (isBranch(answer) && typeof answer['then'] === 'function') throw new Unfit('A command returns its answer at once, not a promise.')
   const finish = finisher(drafts)
   return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
@@ -55,25 +69,40 @@ export function isBranch(value: unknown): value is Branch {
   return typeof value === 'object' && value !== null
 }
 
+/** A shallow copy. For an object with very many keys, the loop is several times faster than spreading. */
+export function copyOf(part: Branch): Branch {
+  if (Array.isArray(part)) return [...part] as unknown as Branch
+  const copy: Branch = {}
+  for (const key of Object.keys(part)) copy[key] = part[key]
+  return copy
+}
+
+/** A deep copy of a command's argument for the running command, which may change it. It has no inherited keys, like the state. */
+export function argumentOf(value: unknown): unknown {
+  if (!isBranch(value)) return value
+  const copy = copyOf(value)
+  for (const key of Object.keys(copy)) copy[key] = argumentOf(copy[key])
+  return hideInherited(copy)
+}
+
 /** Nested parts become drafts lazily, on access, so that a large state costs no more than a small one. */
-function drafted(state: unknown, drafts: Map<unknown, Draft>): unknown {
+function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number): unknown {
   let reads = 0
   const draftOf = (base: Branch): Branch => {
-    const copy = (Array.isArray(base) ? [...base] : { ...base }) as Branch
+    const copy = copyOf(base)
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
-        if (++reads > LIMITS.roomLooks) throw new Unfit(`This command has looked at the state ${LIMITS.roomLooks} times. Does it end?`)
-        if (isHidden(target, key)) return undefined
-        // Without `toString`, a record needs this to be converted to text.
-        if (key === Symbol.toPrimitive && !Array.isArray(target)) return () => '[object Object]'
+        if (++reads > maxReads)
+          throw new Unfit(`This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`)
+        if (isHidden(target, key)) return inherited(key)
         const value: unknown = Reflect.get(target, key, receiver)
         const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(base, key) && base[key] === value
-        return isUntouched ? (target[key] = draftOf(value)) : value
+        return isUntouched ? (target[key] = draftOf(value)) : hideInherited(value)
       },
       has: (target, key) => !isHidden(target, key) && key in target,
       set(target, key, value) {
-        if (key === '__proto__') throw new Unfit('The state cannot have the key __proto__. Prefix keys that users type, or use ids.')
-        return Reflect.set(target, key, value)
+        if (key === '__proto__') throw new Unfit(`The state cannot have the key __proto__. ${NO_PROTO}.`)
+        return Reflect.set(target, key, hideInherited(value))
       },
     })
     drafts.set(draft, { base, copy })
@@ -82,11 +111,9 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>): unknown {
   return isBranch(state) ? draftOf(state) : state
 }
 
-/** Keys may be names that users typed, so a record inherits nothing but `hasOwnProperty`, which apps call. Arrays keep their methods. */
-function isHidden(target: Branch, key: string | symbol): boolean {
-  if (Array.isArray(target)) return key === '__proto__'
-  return typeof key === 'string' && key !== 'hasOwnProperty' && !Object.hasOwn(target, key)
-}
+/** Arrays keep their methods. */
+const isHidden = (target: Branch, key: string | symbol): boolean =>
+  Array.isArray(target) ? key === '__proto__' : !Object.hasOwn(target, key)
 
 /** Turns drafts, and values that have drafts in them, into parts of a state. */
 function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: ValuePath) => unknown {
@@ -98,31 +125,35 @@ function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: 
     finished.set(value, null)
     const draft = drafts.get(value)
     const from = draft?.copy ?? value
-    if (!Array.isArray(from) && !isRecord(from)) refuse(place, `is a ${from.constructor?.name ?? 'special object'}`)
-    const next = (Array.isArray(from) ? Array.from({ length: from.length }) : {}) as Branch
-    for (const key of Object.keys(Array.isArray(from) ? next : from)) {
-      const part = from[key]
-      if (part === undefined && !Array.isArray(from)) continue
-      if (key === '__proto__') refuse(place, 'has a key __proto__')
-      const isOld = draft !== undefined && part !== undefined && part === draft.base[key]
-      next[key] = isOld ? part : finish(part, [place, textOf(key, place)])
+    const isArray = Array.isArray(from)
+    if (!isArray && !isRecord(from)) {
+      // Assigning to the key __proto__ of an object outside the state has replaced its prototype.
+      if (!Object.hasOwn(Object.getPrototypeOf(from) as object, 'constructor')) refuse(place, 'has a key __proto__', NO_PROTO)
+      refuse(place, `is a ${from.constructor?.name ?? 'special object'}`)
     }
-    const isSame = draft !== undefined && haveSameParts(draft.base, next)
+    const next = (isArray ? [] : {}) as Branch
+    let [count, isChanged] = [0, false]
+    for (const key of isArray ? from.keys() : Object.keys(from)) {
+      let part = from[key]
+      if (part === undefined && !isArray) continue
+      if (key === '__proto__') refuse(place, 'has a key __proto__', NO_PROTO)
+      const old = draft !== undefined && Object.hasOwn(draft.base, key) ? draft.base[key] : undefined
+      if (part === undefined || part !== old) part = finish(part, [place, textOf(`${key}`, place)])
+      isChanged ||= part !== old
+      next[key] = part
+      count++
+    }
+    const isSame = draft !== undefined && !isChanged && count === (isArray ? draft.base['length'] : Object.keys(draft.base).length)
     finished.set(value, isSame ? draft.base : Object.freeze(next))
     return finished.get(value)
   }
   return finish
 }
 
-function haveSameParts(one: Branch, other: Branch): boolean {
-  const keys = Object.keys(one)
-  return keys.length === Object.keys(other).length && keys.every((key) => Object.hasOwn(other, key) && one[key] === other[key])
-}
-
 /** True for plain objects, including those of another window, whose `Object.prototype` is a different object. */
 function isRecord(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value)
-  return prototype === null || Object.getPrototypeOf(prototype) === null
+  return prototype === null || prototype === HIDING_PROTOTYPE || Object.getPrototypeOf(prototype) === null
 }
 
 function leaf(value: unknown, place: ValuePath): unknown {
@@ -141,5 +172,3 @@ function refuse(place: ValuePath, why: string, advice = 'Use null, booleans, fin
   const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
   throw new Unfit(`${path(place)} ${why}. ${advice}.`)
 }
-
-export const copyOf = (part: Branch): Branch => (Array.isArray(part) ? [...part] : { ...part }) as Branch

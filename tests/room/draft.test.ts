@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { call, type Rules } from '../../shared/room/command-runner.ts'
 import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 
+const NAMES = ['constructor', 'toString', 'valueOf', 'hasOwnProperty']
 const BOARD = plain({ seats: { 1: 'ada' }, rows: [{ free: [1, 2] }, { free: [3] }], title: 'Hall' }, 'start')
 
 test('O6: edit leaves the old state unchanged and shares its unchanged parts', () => {
@@ -57,7 +59,6 @@ test.each([
   ['NaN', { n: 0 / 0 }, 'state.x.n is NaN'],
   ['a bigint', 1n, 'state.x is a bigint'],
   ['a hole in an array', Array.from({ length: 2 }), 'state.x.0 is undefined'],
-  ['a __proto__ key', JSON.parse('{"__proto__": 1}'), 'state.x has a key __proto__'],
   ['a circular value', loop, 'state.x.self contains itself'],
 ])('edit rejects %s with a message that names its path and the allowed types', (_, value, message) => {
   const change = (): unknown => edit<{ x: unknown }>({ x: null }, (draft) => void (draft.x = value))
@@ -86,7 +87,7 @@ test('O2: edit throws for an async change and for an endless loop', () => {
   expect(change).toThrow('Does it end?')
 })
 
-test.each(['constructor', 'toString', 'valueOf', '__proto__'])('the name %s reads as undefined in an object that lacks it', (name) => {
+test.each([...NAMES, '__proto__'])('the name %s reads as undefined in an object that lacks it', (name) => {
   expect(edit<{ seats: Record<string, unknown> }>({ seats: {} }, ({ seats }) => [seats[name] === undefined, name in seats]).answer).toEqual(
     [true, false],
   )
@@ -107,4 +108,94 @@ test('drafts still support hasOwnProperty and conversion to text', () => {
   // oxlint-disable-next-line no-prototype-builtins, typescript/no-base-to-string -- released apps may do both
   const { answer } = edit(BOARD, ({ seats, rows }) => [seats.hasOwnProperty('1'), String(seats), String(rows[0]!.free)])
   expect(answer).toEqual([true, '[object Object]', '1,2'])
+})
+
+type Points = Record<string, number>
+interface Game {
+  points?: Points
+  rounds?: Record<string, Record<string, Points>>
+  list?: { points: Points }[]
+}
+
+/** Ways in which a command gets an empty object of points. */
+const POINTS: Record<string, (state: Game) => Points> = {
+  'an object of the state': (state) => state.points!,
+  'an object that the command assigned': (state) => ((state.points = {}), state.points),
+  'the value of an assignment': (state) => (state.points = {}),
+  'a chain of ??=': (state) => ((state.rounds!['a'] ??= {})['b'] ??= {}),
+  'a spread copy in the state': (state) => (state.points = { ...state.points }),
+  'a part of a new object': (state) => (state.list = [{ points: {} }])[0]!.points,
+  'an element pushed to a new array': (state) => ((state.list = []), state.list.push({ points: {} }), state.list[0]!.points),
+}
+
+test.each(Object.entries(POINTS))('names from Object.prototype are ordinary keys of %s, and __proto__ is refused', (_, pointsOf) => {
+  const start = plain<Game>({ points: {}, rounds: {} }, 'start')
+  for (const name of NAMES) {
+    const { state, answer } = edit(start, (draft) => {
+      const points = pointsOf(draft)
+      points[name] = (points[name] ?? 0) + 1
+      return points
+    })
+    expect(JSON.stringify(answer)).toBe(`{"${name}":1}`)
+    expect(JSON.stringify(state)).toContain(`{"${name}":1}`)
+  }
+  const vote = (draft: Game) => (((pointsOf(draft) as unknown as Record<string, Points>)['__proto__'] ??= {})['vote'] = 5)
+  expect(() => edit(start, vote)).toThrow('key __proto__. Prefix keys')
+  expect('vote' in {}).toBe(false)
+})
+
+test.each([[JSON.parse('{"__proto__": 1}')], [Object.assign({}, JSON.parse('{"__proto__": {"vote": 1}}'))]])(
+  'an object that got the key __proto__ outside the state is refused with advice',
+  (value: unknown) => {
+    expect(() => edit<{ x?: unknown }>({}, (draft) => void (draft.x = value))).toThrow('state.x has a key __proto__. Prefix keys')
+  },
+)
+
+test('a command gets a copy of its argument, without inherited keys, which structuredClone accepts', () => {
+  const argument = { points: { ada: 1 } }
+  const read = (_: unknown, given: { points: Points }) => [
+    NAMES.filter((name) => given.points[name]),
+    structuredClone(given),
+    given.points['ada']!++,
+  ]
+  const rules = { commands: { read } } as unknown as Rules
+  const { answer } = edit({}, (draft) => call(rules, 'read', draft, argument, { by: 'ada', now: 0 }))
+  expect(answer).toEqual([[], { points: { ada: 1 } }, 1])
+  expect(argument.points.ada).toBe(1)
+})
+
+test('the state and the objects that a command assigned are ordinary objects afterwards, also if it throws', () => {
+  const defaults = { rules: { rounds: 3 } }
+  const assign = (draft: { x?: object }): void => void (draft.x = defaults)
+  const { state } = edit({}, assign)
+  expect(() => edit({}, (draft) => (assign(draft), JSON.parse('')))).toThrow(SyntaxError)
+  expect([state, defaults]).toStrictEqual([{ x: { rules: { rounds: 3 } } }, { rules: { rounds: 3 } }])
+  expect([state, defaults.rules].map((one) => Object.getPrototypeOf(one) === Object.prototype)).toEqual([true, true])
+})
+
+test('a command that calls hasOwnProperty on a new object, or freezes it, runs once and succeeds', () => {
+  let runs = 0
+  const { state, answer } = edit<{ x?: object }>({}, (draft) => {
+    runs++
+    const x = Object.freeze((draft.x = { a: 1 }))
+    // oxlint-disable-next-line no-prototype-builtins, typescript/no-base-to-string -- released apps may do both
+    return [x.hasOwnProperty('a'), x.hasOwnProperty('b'), String(x), x instanceof Object]
+  })
+  expect([state, answer, runs]).toStrictEqual([{ x: { a: 1 } }, [true, false, '[object Object]', true], 1])
+})
+
+test('structuredClone of a draft throws an error that says what to write instead', () => {
+  expect(() => edit(BOARD, (draft) => structuredClone(draft.rows))).toThrow(Unfit)
+  expect(() => edit(BOARD, (draft) => structuredClone({ ...draft }))).toThrow('Use JSON.parse(JSON.stringify(value))')
+})
+
+test('the caller of edit can set the read limit, and the message advises against nested searches', () => {
+  const read = (draft: typeof BOARD): unknown => draft.title + draft.title
+  expect(() => edit(BOARD, read, 1)).toThrow(/read the state 1 times.*Set or Map/)
+  expect(edit(BOARD, read, 2).answer).toBe('HallHall')
+})
+
+test('edit notices a change that only removes a key or an element', () => {
+  expect(edit<{ a?: number | undefined }>({ a: 1 }, (draft) => void (draft.a = undefined)).state).toStrictEqual({})
+  expect(edit([1, 2], (draft) => draft.pop()).state).toEqual([1])
 })
