@@ -9,6 +9,10 @@ import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { RoomClock } from '../../shared/room/room-clock.ts'
+import { Scheduler } from '../../shared/room/scheduler.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
+import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
 import { trackAnswers, type AnswerListener } from './changed-answer.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
@@ -18,6 +22,7 @@ import { checkOptions, type UntypedRoomOptions } from './options.ts'
 import { unpack } from '../../shared/wire/msgpack.ts'
 import { createRoom } from './create-room.ts'
 import { devtools } from './devtools-hook.ts'
+import { errorLogger } from './error-logger.ts'
 import { OtherAppDetector } from './other-app.ts'
 
 export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
@@ -55,8 +60,14 @@ export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOpt
 }
 
 /** The options that a hot reload replaces. */
-function rulesOf({ version = 1, commands, upgrade, onChangedAnswer }: UntypedRoomOptions): Omit<Rules, 'wall'> & AnswerListener {
-  return { version, commands, upgrade, onChangedAnswer }
+function rulesOf(options: UntypedRoomOptions): Omit<Rules, 'wall'> & AnswerListener {
+  const { version = 1, commands, upgrade, timers, onPeople, onChangedAnswer } = options
+  return { version, commands, upgrade, timers: timers as Rules['timers'], onPeople, onChangedAnswer }
+}
+
+/** The record of what timers and `onPeople` have done needs room format 2. Saying so at once lets such a tab take over from an older build. */
+function replicationFor({ version, timers, onPeople }: Rules): ReplicaSettings {
+  return replicationOf(version, REPLICA, onPeople || Object.keys(timers ?? {}).length > 0 ? 2 : 1)
 }
 
 export class RoomMember {
@@ -67,6 +78,8 @@ export class RoomMember {
   /** Changed in place by `reopen`. */
   readonly #rules: Rules & AnswerListener
   readonly #presence: Presence
+  readonly #clock = new RoomClock(() => this.#rules.wall())
+  readonly #scheduler = new Scheduler(this.#clock)
   /** The option `me` as it was last given, in JSON. */
   #givenPresence: string
   readonly #otherApps = new OtherAppDetector()
@@ -81,7 +94,8 @@ export class RoomMember {
 
   private constructor(place: RoomEnvironment, options: UntypedRoomOptions) {
     this.#place = place
-    this.#rules = { ...rulesOf(options), wall: () => place.ports.clock.wall() }
+    const own = { wall: () => place.ports.clock.wall(), clock: this.#clock, people: this.#scheduler.people, report: errorLogger() }
+    this.#rules = { ...rulesOf(options), ...own }
     this.#otherApps.adopt(this.#rules.version, options.commands)
     this.#presence = new Presence(options.me ?? {})
     this.#presence.onChange = () => this.#changed()
@@ -95,9 +109,14 @@ export class RoomMember {
     const start = plain(options.start, 'start')
     const member = new RoomMember(place, options)
     const rules = member.#rules
-    member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replicationOf(rules.version, REPLICA), rules), start))
+    member.secret = place.secret ?? (await createRoom(ports, new RoomReplica(replicationFor(rules), rules), start))
     member.#me = (await registry.person()).id
-    member.#names = new KnownPeople(notes, (await member.#connect()).room)
+    member.#names = new KnownPeople(notes, keysOf(member.secret).room)
+    member.#clock.offset = member.#names.clockOffset
+    member.#clock.onOffsetChanged = () => (member.#names.clockOffset = member.#clock.offset)
+    await member.#connect()
+    member.#scheduler.start(() => member.client, rules)
+    member.onLeave.push(() => member.#scheduler.stop())
     member.#answers = trackAnswers(member, rules)
     member.#changed()
     clock.wake(
@@ -145,8 +164,13 @@ export class RoomMember {
     if (presence.text !== this.#givenPresence) this.#presence.add(presence.all)
     this.#givenPresence = presence.text
     // Unless their code has been replaced, earlier callers still need their commands.
+    const merged = {
+      commands: { ...rules.commands, ...next.commands },
+      timers: { ...rules.timers, ...next.timers },
+      onPeople: next.onPeople ?? rules.onPeople,
+    }
     if (!this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
-    else Object.assign(rules, next, isHotUpdate || isNewVersion ? {} : { commands: { ...rules.commands, ...next.commands } })
+    else Object.assign(rules, next, isHotUpdate || isNewVersion ? {} : merged)
     // Replaced code will never call `leave`.
     if (isHotUpdate) this.#holders.clear()
     const handle = this.addHandle(options)
@@ -166,14 +190,15 @@ export class RoomMember {
 
   async #connect(): Promise<OpenRoom> {
     const rules = this.#rules
-    const replication = replicationOf(rules.version, REPLICA)
+    const replication = replicationFor(rules)
     const about = { secret: this.secret, replication, settings: TAIL, shows: () => this.#presence.text, app: () => this.#otherApps.text }
     return (this.#opened = await this.#place.open(about, (given, changed) => {
       const notify = (): void => {
         this.#changed()
         changed?.()
       }
-      return new ClusterClient(given, roomRecoveryStrategy(replication, rules, this.#me), { changed: notify }).begin()
+      const options = { ...given, handleClockFrame: this.#scheduler.handleClockFrame }
+      return new ClusterClient(options, roomRecoveryStrategy(replication, rules, this.#me), { changed: notify }).begin()
     }))
   }
 
@@ -187,6 +212,7 @@ export class RoomMember {
 
   #changed(): void {
     if (this.#answers === undefined) return
+    this.#scheduler.changed()
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()
     this.#otherApps.checkPeers(this.client.host.routes.peers)

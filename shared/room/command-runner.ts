@@ -5,7 +5,7 @@ import { refusalOf } from './errors.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
 import { RoomClock } from './room-clock.ts'
-import type { ScheduleRules } from './schedule.ts'
+import { handledIn, nextTask, type ScheduleRules, type Task } from './schedule.ts'
 
 export interface Context {
   /** The id of the person who submitted the command. */
@@ -58,6 +58,18 @@ export class CommandRunner {
     } catch (error) {
       return { state, answer: refusalOf(error), told }
     }
+  }
+
+  /** The timer or `onPeople` that is due now, if any. */
+  dueTask(value: RoomValue): Task | null {
+    const task = nextTask(this.#rules, value[0], handledIn(value))
+    return task !== null && task.at <= this.#clock.now(value[1]) ? task : null
+  }
+
+  /** Rethrows the task's exception. The time always counts as read, so that no later command sees a time before the timer's. */
+  runTask(state: unknown, { name, run }: Task, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
+    const now = this.#clock.now(told)
+    return { state: edit(state, (draft) => run(draft, { by: '', now })).state, answer: [0, name], told: now }
   }
 
   upgraded([state, , version]: RoomValue): unknown {

@@ -1,11 +1,12 @@
 /**
- * Decides what a room must run by itself: `onPeople` or a timer's command (O10, O11). The command that asks for it names nothing, and the
+ * Decides what a room must run by itself: `onPeople` or a timer's command (O13, O14). The command that asks for it names nothing, and the
  * leader decides when it completes the entry. So that command is harmless if it is late, repeated, or run again in another cluster.
  */
 import type { Millis } from '../host/ports.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import type { Context, Rules } from './command-runner.ts'
+import type { RoomValue } from './patch-machine.ts'
 import { packCall, type RoomCall } from './payload.ts'
 
 /** A person's presence and id. */
@@ -28,7 +29,7 @@ export interface ScheduleRules {
 }
 
 /** What the room has already run. It is replicated beside the app's state. */
-export interface Handled {
+export type Handled = {
   /** The time for which each timer has fired, as long as the timer still has that time. */
   readonly timers?: Readonly<Record<string, Millis>>
   /** The keys of the people that `onPeople` got last. */
@@ -53,12 +54,11 @@ export const dueCommand = (version: number): Uint8Array => packCall({ name: '', 
 
 export const isDueCommand = ({ name, argument }: RoomCall): boolean => name === '' && argument === DUE
 
-/** Undefined until the room has run its first task. */
-export const handledIn = (value: readonly unknown[]): Handled | undefined => value[3] as Handled | undefined
+export const handledIn = (value: RoomValue): Handled => value[3] ?? {}
 
 /** `onPeople` if the people have changed, or else the earliest timer that has not fired. Its time may be in the future. */
-export function nextTask(rules: Rules, state: unknown, handled: Handled = {}): Task | null {
-  const { commands, timers = {}, onPeople } = rules
+export function nextTask(rules: Rules, state: unknown, handled: Handled): Task | null {
+  const { commands, timers, onPeople } = rules
   const before = handled.people ?? []
   const listed = onPeople && rules.people?.(before)
   if (listed && (listed.length !== before.length || listed.some(({ key }) => !before.includes(key)))) {
@@ -67,7 +67,7 @@ export function nextTask(rules: Rules, state: unknown, handled: Handled = {}): T
     return { name: 'onPeople', at: -Infinity, handled: { ...handled, people: keys }, run }
   }
   let next: Task | null = null
-  for (const name of Object.keys(timers)) {
+  for (const name of Object.keys(timers ?? {})) {
     const at = timeOf(rules, name, state)
     if (at >= (next?.at ?? Infinity) || at === handled.timers?.[name]) continue
     const run: Task['run'] = (draft, context) => commands[name]!(draft as never, undefined as never, context)

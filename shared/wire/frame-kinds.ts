@@ -17,6 +17,7 @@ export const FRAME_KINDS = [
   'checksum',
   'log request',
   'log',
+  'clock',
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 

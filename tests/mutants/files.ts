@@ -49,6 +49,8 @@ export const FILES = {
   order: 'shared/list/order.ts',
   history: 'shared/list/history.ts',
   roomHistory: 'shared/room/history.ts',
+  roomReplica: 'shared/room/room-replica.ts',
+  clockSync: 'shared/room/clock-sync.ts',
   listSnapshot: 'shared/list/snapshot.ts',
   wasApplied: 'shared/list/was-applied.ts',
   autopilot: 'shared/autopilot/autopilot.ts',

@@ -9,6 +9,8 @@ import type { Rules } from '../../shared/room/room-replica.ts'
 import { packCall } from '../../shared/room/payload.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
+import { RoomClock } from '../../shared/room/room-clock.ts'
+import { Scheduler } from '../../shared/room/scheduler.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 
 export type RoomTab = ClusterClient<RoomAnswer, RoomReplica>
@@ -17,6 +19,7 @@ export type RoomTab = ClusterClient<RoomAnswer, RoomReplica>
 export class Rooms {
   readonly first: Machine
   readonly #rules: Omit<Rules, 'wall' | 'version'>
+  readonly #schedulers = new Map<RoomTab, Scheduler>()
   #ids = 0
 
   private constructor(rules: Omit<Rules, 'wall' | 'version'>) {
@@ -40,17 +43,33 @@ export class Rooms {
     return { ...this.#rules, version, wall: () => this.first.clock.wall() + skew }
   }
 
-  /** Opens a tab. `skew` is how many ms its wall clock is ahead. A guest has no storage. */
-  async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false } = {}): Promise<RoomTab> {
+  /** Opens a tab. `skew` is how many ms its wall clock is ahead. A guest has no storage. `me` is its presence. */
+  async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false, me = {} } = {}): Promise<RoomTab> {
     const { clock, net } = this.first
     const replication = replicationOf(version, REPLICA)
     const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
     const options = { ...ports, replication, clock, transport: net.open(name), randomId: () => `${name}-${++this.#ids}` }
-    const opened = new ClusterClient(options, roomRecoveryStrategy(replication, this.rules(version, skew), name), {
-      changed: () => {},
-    }).begin()
+    const roomClock = new RoomClock(() => clock.wall() + skew)
+    const scheduler = new Scheduler(roomClock)
+    const { people, handleClockFrame, changed } = scheduler
+    const rules = { ...this.rules(version, skew), clock: roomClock, people }
+    const strategy = roomRecoveryStrategy(replication, rules, name)
+    const opening = new ClusterClient({ ...options, handleClockFrame, shows: () => JSON.stringify(me) }, strategy, { changed }).begin()
     await this.pass(50)
-    return opened
+    const tab = await opening
+    this.#schedulers.set(tab, scheduler)
+    scheduler.start(() => tab, rules)
+    return tab
+  }
+
+  /** The room's time in this tab. */
+  now(tab: RoomTab): number {
+    return this.#schedulers.get(tab)!.now(tab)
+  }
+
+  close(tab: RoomTab): void {
+    this.#schedulers.get(tab)!.stop()
+    tab.leave()
   }
 
   pass(ms: number): Promise<void> {

@@ -1,0 +1,11 @@
+/** Logs the errors of timers and `onPeople`. They have no caller, and throwing them would end a server's process. */
+
+/** Logs each message once, because a broken timer function fails at every change. */
+export function errorLogger(): (message: string) => void {
+  const logged = new Set<string>()
+  return (message) => {
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    if (!logged.has(message)) console.error(`Flotilla: ${message}`)
+    logged.add(message)
+  }
+}
