@@ -1,14 +1,15 @@
 /** Implements the public `Room` object: runs commands and notifies listeners of changes. */
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
-import { LIMITS } from '../../shared/limits.ts'
-import { edit, plain, Unfit } from '../../shared/room/draft.ts'
 import { errorOf } from '../../shared/room/errors.ts'
-import { call, type Rules } from '../../shared/room/room-replica.ts'
+import type { Rules } from '../../shared/room/room-replica.ts'
 import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
+import { CatchUp } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
+import type { RoomClient } from './open.ts'
+import { prepareCall } from './prepare-call.ts'
 import type { Presence } from './presence.ts'
-import { RoomViewBuilder, type RoomClientApi, type RoomView } from './view.ts'
+import { RoomViewBuilder, type RoomView } from './view.ts'
 import type { Room } from './types.ts'
 
 export type UntypedRoom = Room<object, object, object>
@@ -16,7 +17,7 @@ type Listener = (room: UntypedRoom) => void
 type RoomMethods = Omit<UntypedRoom, keyof RoomView>
 
 export interface RoomHandleOptions {
-  readonly client: RoomClientApi & { submit(bytes: Uint8Array): Promise<RoomAnswer>; forceNewCluster(): Promise<boolean> }
+  readonly client: RoomClient
   readonly rules: Rules
   readonly start: unknown
   readonly clock: Clock
@@ -30,14 +31,14 @@ export interface RoomHandleOptions {
   leave(this: void): Promise<void>
 }
 
-/** How long `openRoom` waits for the state from peers if nothing is stored here. */
-const STATE_WITHIN_MS = 1_000
-
 export class RoomHandle {
   readonly room: UntypedRoom
   readonly #options: RoomHandleOptions
   readonly #viewBuilder: RoomViewBuilder
+  readonly #catchUp: CatchUp
   readonly #methods: RoomMethods
+  /** For each pending command, a function that rejects its promise. */
+  readonly #pending = new Set<() => void>()
   readonly #listeners = new Set<Listener>()
   readonly #snapshots = new WeakMap<RoomView, UntypedRoom>()
   /** The view of which listeners were last notified. */
@@ -52,8 +53,9 @@ export class RoomHandle {
     const { rules, link } = options
     this.#options = options
     this.#viewBuilder = new RoomViewBuilder(options, () => this.changed())
+    this.#catchUp = new CatchUp(options, () => this.changed())
     this.#methods = {
-      do: commandProxy(rules.commands, (name, argument) => this.#run(name, argument)),
+      do: commandProxy(rules, (name, given) => this.#run(name, given)),
       show: (more) => this.#show(more),
       goOn: () => options.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),
@@ -62,7 +64,7 @@ export class RoomHandle {
       link,
       leave: () => {
         this.#hasLeft = true
-        return options.leave()
+        return options.leave().finally(() => this.#pending.forEach((abandon) => abandon()))
       },
     }
     this.#published = this.#view()
@@ -76,6 +78,7 @@ export class RoomHandle {
     this.#isDue = true
     queueMicrotask(() => {
       this.#isDue = false
+      this.#catchUp.update()
       this.#upgrade()
       if (this.#view() === this.#published) return
       this.#published = this.#view()
@@ -83,19 +86,13 @@ export class RoomHandle {
     })
   }
 
-  /** Resolves when the room's state is known, or after `STATE_WITHIN_MS`. */
-  async waitForState(): Promise<void> {
-    const { clock, client } = this.#options
-    let unsubscribe = (): void => {}
-    await new Promise<void>((resolve) => {
-      clock.wake(clock.now() + STATE_WITHIN_MS, resolve)
-      unsubscribe = this.#subscribe(() => client.replica.lastApplied > 0 && resolve())
-    })
-    unsubscribe()
+  /** Resolves when this member has caught up, or cannot do so now. In that case `waiting` gives the reason. */
+  waitForState(): Promise<void> {
+    return this.#catchUp.wait(() => ['reload', 'storage'].includes(this.#view().waiting?.for ?? ''))
   }
 
   #view(): RoomView {
-    return (this.#cachedView ??= this.#viewBuilder.view())
+    return (this.#cachedView ??= this.#viewBuilder.view(this.#catchUp.isDone))
   }
 
   #snapshot(): UntypedRoom {
@@ -126,32 +123,23 @@ export class RoomHandle {
     this.changed()
   }
 
-  async #run(name: string, given: unknown): Promise<unknown> {
-    if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
-    const { me: by, rules, client } = this.#options
-    const argument = plain(given, 'argument')
-    const bytes = packCall({ name, argument, by, version: rules.version })
-    if (bytes.length > LIMITS.entryBytes)
-      throw new Unfit(
-        `${name} was given ${Math.ceil(bytes.length / 1024)} KB, and a command has ${LIMITS.entryBytes / 1024}. Give it less at once.`,
-      )
-    if (client.replica.lastApplied > 0) this.#dryRun(name, argument)
-    const answer = await this.#options.submit(bytes)
-    if (answer[0] === 1) throw errorOf(answer)
-    return answer[1]
-  }
-
-  /**
-   * Dry-runs the command locally, so that one that hangs or produces an invalid state affects only its caller's page, not the leader's.
-   * Other exceptions are ignored, because they depend on the order of commands.
-   */
-  #dryRun(name: string, argument: unknown): void {
-    const { me: by, rules } = this.#options
-    try {
-      edit(this.#view().optimistic, (draft) => call(rules, name, draft, argument, { by, now: rules.wall() }))
-    } catch (error) {
-      if (error instanceof Unfit) throw error
-    }
+  #run(name: string, given: readonly unknown[]): Promise<unknown> {
+    const answer = new Promise((resolve, reject) => {
+      if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
+      const { me, rules, client, submit } = this.#options
+      const bytes = prepareCall(rules, name, given, me, client.replica.lastApplied > 0 ? this.#view().optimistic : null)
+      const abandon = (): void => {
+        // Leaving without awaiting a command is no mistake, so it must not cause an unhandled rejection.
+        answer.catch(() => {})
+        reject(new Error(`This page left the room before ${name} was agreed. The command may still take effect.`))
+      }
+      this.#pending.add(abandon)
+      void submit(bytes)
+        .then((agreed) => (agreed[0] === 1 ? reject(errorOf(agreed)) : resolve(agreed[1])), reject)
+        .then(() => this.#pending.delete(abandon))
+      this.changed()
+    })
+    return answer
   }
 
   /** If the state has an older version, submits the nameless command that makes the leader run `upgrade`. */
@@ -179,16 +167,18 @@ function roomOf(methods: RoomMethods, getView: () => RoomView): UntypedRoom {
   return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as UntypedRoom
 }
 
-type RunCommand = (name: string, argument?: unknown) => Promise<unknown>
+type RunCommand = (name: string, given: readonly unknown[]) => Promise<unknown>
 
-/** Builds `room.do`. Calling an unknown command rejects with the names of the known ones. */
-function commandProxy(commands: Rules['commands'], run: RunCommand): UntypedRoom['do'] {
-  const names = Object.keys(commands)
-  const known = Object.fromEntries(names.map((name) => [name, (argument: unknown = null) => run(name, argument)]))
-  const unknown = (name: string) => (): Promise<never> =>
-    Promise.reject(new Error(`This room has no command ${name}. It has ${names.join(', ')}.`))
-  return new Proxy(known, {
+/** Builds `room.do`. Calling an unknown command rejects with the names of the known ones. A hot reload may replace `rules.commands`. */
+function commandProxy(rules: Rules, run: RunCommand): UntypedRoom['do'] {
+  const callerOf =
+    (name: string) =>
+    (...given: unknown[]): Promise<unknown> =>
+      Object.hasOwn(rules.commands, name)
+        ? run(name, given)
+        : Promise.reject(new Error(`This room has no command ${name}. It has ${Object.keys(rules.commands).join(', ')}.`))
+  return new Proxy(Object.fromEntries(Object.keys(rules.commands).map((name) => [name, callerOf(name)])), {
     get: (target, name) =>
-      typeof name === 'symbol' || name in target || /^(?:then|toJSON)$/.test(name) ? Reflect.get(target, name) : unknown(name),
+      typeof name === 'symbol' || name in target || /^(?:then|toJSON)$/.test(name) ? Reflect.get(target, name) : callerOf(name),
   })
 }

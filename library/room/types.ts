@@ -11,7 +11,8 @@ export interface CommandContext {
 
 /**
  * Mutates `state` like an ordinary object and returns the caller's result. If it throws, nothing changes and the caller's promise rejects
- * with its message. It runs in the leader's tab, so it must be synchronous and must not depend on its own page.
+ * with its message. It runs in the leader's tab, so it must be synchronous and must not depend on its own page. It also runs in its
+ * caller's tab, perhaps several times, so it must have no other effect. Returning a new state changes nothing.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- each command says which argument it takes
 export type Command<State> = (state: State, argument: any, context: CommandContext) => unknown
@@ -102,13 +103,16 @@ export type ChangedAnswer<Commands> = {
 
 type AnswerOf<Run> = Run extends (...given: never) => infer Answer ? Answer : never
 
-/** What the room needs before commands can be agreed. A missing leader, majority or state is reported after one second. */
+/** What the room needs before commands can be agreed. A missing leader or majority is reported after one second. */
 export type Waiting =
-  /** There is no majority until some of these people return, or a member calls `goOn`. */
+  /**
+   * There is no majority until some of these people return, or a member calls `goOn`. A leader that has lost the only other voter
+   * continues by itself after ten seconds.
+   */
   | { readonly for: 'people'; readonly people: readonly { readonly id: string; readonly name?: string }[] }
   /** No connected member has this room's state. */
   | { readonly for: 'anybody' }
-  /** This member is still receiving the state. Until then, `state` is `start` or an older state. */
+  /** This member has not yet caught up with what was agreed when it opened the room, so `state` is `start` or may be old. */
   | { readonly for: 'state' }
   /** A newer version of the app is in use, or this member has stopped and must be opened again. */
   | { readonly for: 'reload' }
@@ -118,7 +122,10 @@ export type Waiting =
 export interface Room<State, Commands, Me> {
   /** The agreed state, stored by a majority. Deeply frozen; unchanged parts keep their object identity. */
   readonly state: Frozen<State>
-  /** `state` with this member's pending commands applied, as if no other command came first. */
+  /**
+   * `state` with this member's pending commands applied, as if no other command came first. They run locally for this, so random numbers
+   * differ from the agreed ones. With more than 32 pending commands, it may show other members' changes late.
+   */
   readonly optimistic: Frozen<State>
   /** The connected people, this user first. */
   readonly people: readonly Person<Me>[]
@@ -127,8 +134,8 @@ export interface Room<State, Commands, Me> {
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
   /**
-   * One function per command. Each resolves with the command's result once it is agreed. Rejects if the command throws or is unknown, if
-   * its argument is not plain data or too large, or after `leave`.
+   * One function per command. Each takes at most one argument, and resolves with the command's result once it is agreed. Rejects if the
+   * command throws or is unknown, if its argument is not plain data or too large, or after `leave`.
    */
   readonly do: Doing<Commands>
   /**
@@ -152,7 +159,10 @@ export interface Room<State, Commands, Me> {
   now(this: void): number
   /** The share link. Anyone who opens it joins this room. */
   readonly link: string
-  /** Leaves the room. Resolves once the other members can continue without this one. */
+  /**
+   * Leaves the room. Resolves once the other members can continue without this one. Commands that are still pending then reject, although
+   * they may take effect.
+   */
   leave(): Promise<void>
 }
 
@@ -240,5 +250,8 @@ export type OpenRoom = <
 /**
  * Opens the room named by the page's URL fragment. If there is none, creates a room and puts its link in the address bar. In Node, pass
  * `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
+ *
+ * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds. `waiting` is set
+ * whenever it resolves without that.
  */
 export declare const openRoom: OpenRoom

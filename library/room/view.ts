@@ -1,18 +1,18 @@
 /** Builds the app's view of a room. Unchanged parts keep their object identity, so the app need not render them again. */
 import type { Host } from '../../shared/host/host.ts'
-import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { Proposals } from '../../shared/host/proposals.ts'
 import type { PeerTab } from '../../shared/host/routes.ts'
 import type { StorageError } from '../../shared/supervisor/storage-errors.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
-import { configurationOf } from '../../shared/raft/node.ts'
-import { membersOf } from '../../shared/raft/quorum.ts'
+import { configurationOf, leaderOf } from '../../shared/raft/node.ts'
+import { isQuorum, membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
-import { compare, patched } from '../../shared/room/patch.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import type { Device } from '../../shared/wire/hello.ts'
+import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
+import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
 import type { Waiting } from './types.ts'
 import { baseLevel } from '../../shared/replica/levels.ts'
 
@@ -44,27 +44,28 @@ interface ViewOptions {
   readonly shown: { readonly all: object; readonly text: string }
 }
 
-/** How long a room may be leaderless before `waiting` is set. Longer than an election takes. */
-const LEADERLESS_TIMEOUT: Millis = 1_000
+/** How long a room may lack a leader or a majority before `waiting` is set. Longer than an election takes. */
+const BLOCKED_TIMEOUT: Millis = 1_000
 
 export class RoomViewBuilder {
   readonly #options: ViewOptions
   readonly #changed: () => void
   #view: RoomView
-  /** The state and the pending commands from which the optimistic state was computed. */
-  #optimisticInputs: readonly unknown[] = []
-  /** Null while there is a leader. */
-  #leaderlessSince: Millis | null = null
+  readonly #optimistic: OptimisticState
+  /** Null while there is a leader with a majority. */
+  #blockedSince: Millis | null = null
 
   /** `changed` is called when the view may have changed because time has passed. */
   constructor(options: ViewOptions, changed: () => void) {
     this.#options = options
     this.#changed = changed
-    const { start } = options
+    const { start, clock } = options
+    this.#optimistic = new OptimisticState((commands, state) => options.client.replica.expected(commands, state), clock, changed)
     this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null }
   }
 
-  view(): RoomView {
+  /** `isCaughtUp`: this member has applied what was agreed when it opened the room. */
+  view(isCaughtUp: boolean): RoomView {
     const { client, start, shown, me: id } = this.#options
     const { replica, proposals } = client
     const state = replica.lastApplied === 0 ? start : replica.agreed
@@ -72,27 +73,14 @@ export class RoomViewBuilder {
     const people = shareEqualParts(this.#view.people, this.#people(me))
     const next = {
       state,
-      optimistic: this.#optimistic(state, replica, proposals),
+      optimistic: this.#optimistic.of(state, replica.lastApplied === 0 ? [] : proposals.pending()),
       people,
       me: people.find(({ isMe }) => isMe) ?? me,
-      waiting: shareEqualParts(this.#view.waiting, this.#waiting()),
+      waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
     if (hasChanged) this.#view = next
     return this.#view
-  }
-
-  #optimistic(state: unknown, replica: RoomReplica, proposals: Proposals<RoomAnswer>): unknown {
-    const pending = proposals.pending()
-    if (pending.length === 0 || replica.lastApplied === 0) {
-      this.#optimisticInputs = []
-      return state
-    }
-    const of = [state, ...pending.map(({ bytes }) => bytes)]
-    const isKnown = of.length === this.#optimisticInputs.length && of.every((one, k) => one === this.#optimisticInputs[k])
-    if (isKnown) return this.#view.optimistic
-    this.#optimisticInputs = of
-    return shareEqualParts(this.#view.optimistic, replica.expected(pending))
   }
 
   /** One entry per person, preferring their visible tab. Servers without presence are omitted. */
@@ -109,7 +97,7 @@ export class RoomViewBuilder {
     return isPerson(client.host.options.device, shown.text) ? [own, ...listed] : listed
   }
 
-  #waiting(): Waiting | null {
+  #waiting(isCaughtUp: boolean): Waiting | null {
     const { client, clock } = this.#options
     const { host, replica, phase, storageError } = client
     const { main, routes } = host
@@ -120,21 +108,36 @@ export class RoomViewBuilder {
     if (isOlder || (phase.at === 'stopped' && phase.why.why !== 'storage')) return { for: 'reload' }
     if (phase.at === 'stopped' || storageError !== null) return { for: 'storage' }
     const now = clock.now()
-    if (hasKnownLeader(main)) this.#leaderlessSince = null
-    else if (this.#leaderlessSince === null) {
-      this.#leaderlessSince = now
-      clock.wake(now + LEADERLESS_TIMEOUT, this.#changed)
+    if (this.#canAgree(isCaughtUp)) this.#blockedSince = null
+    else if (this.#blockedSince === null) {
+      this.#blockedSince = now
+      clock.wake(now + BLOCKED_TIMEOUT, this.#changed)
     }
-    if (this.#leaderlessSince === null || now - this.#leaderlessSince < LEADERLESS_TIMEOUT) return null
+    if (this.#blockedSince === null || now - this.#blockedSince < BLOCKED_TIMEOUT) return isCaughtUp ? null : { for: 'state' }
     return main === null || replica.lastApplied === 0 ? { for: 'anybody' } : { for: 'people', people: this.#absentPeople() }
+  }
+
+  /** A leader of two voters never steps down, so knowing a leader is not enough. */
+  #canAgree(isCaughtUp: boolean): boolean {
+    const { host } = this.#options.client
+    const { main, routes } = host
+    const leader = main === null ? null : leaderOf(main)
+    if (main === null || leader === null) return !isCaughtUp && isLeaderConnected(host)
+    // A follower need not have links to all voters, so it misses only those whose link it has lost.
+    const isUnmet = (voter: string): boolean => leader !== main.id && routes.personOf(voter) === null
+    return isQuorum(configurationOf(main), (voter) => this.#isConnected(voter) || isUnmet(voter))
+  }
+
+  #isConnected(node: string): boolean {
+    const { hosted, routes } = this.#options.client.host
+    return hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
   }
 
   /** The people whose voters are not connected. */
   #absentPeople(): Extract<Waiting, { for: 'people' }>['people'] {
     const { names, client } = this.#options
-    const { main, hosted, routes } = client.host
-    const isHere = (node: string): boolean => hosted.some(({ id }) => id === node) || routes.tabOf(node) !== null
-    const away = main === null ? [] : configurationOf(main).voters.filter(({ node }) => !isHere(node))
+    const { main, routes } = client.host
+    const away = main === null ? [] : configurationOf(main).voters.filter(({ node }) => !this.#isConnected(node))
     const known = away.map(({ node, machine }) => names.of(node) ?? { id: routes.personOf(node)?.id ?? machine })
     return [...new Map(known.map((one) => [one.id, one])).values()]
   }
@@ -142,11 +145,6 @@ export class RoomViewBuilder {
 
 /** A server member without presence only stores the room, so it is not listed as a person. */
 const isPerson = (device: Device | undefined, shows = '{}'): boolean => device !== 'server' || shows !== '{}'
-
-/** Structural sharing: returns `now`, reusing every equal part of `before`. */
-function shareEqualParts<T>(before: unknown, now: T): T {
-  return patched(before, compare(before, now)) as T
-}
 
 function presenceOf({ hello }: PeerTab): Readonly<Record<string, unknown>> {
   try {

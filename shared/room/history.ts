@@ -25,11 +25,13 @@ export const idOf = ({ session, seq }: CommandNumber): string => `${session} ${s
 export interface HistoryRecord extends NumberedCall {
   readonly id: string
   readonly argument: Uint8Array
+  /** The caller passed no argument. `argument` is then null, which is what older builds run the command with. */
+  readonly isOmitted: boolean
   /** Packed, with an error's fields. Undefined for the room's own commands unless they were refused, and once it has been dropped. */
   answer: Uint8Array | undefined
 }
 /** The fields that many commands share, stored once per snapshot. */
-type Caller = readonly [session: string, name: string, by: string, version: number]
+type Caller = readonly [session: string, name: string, by: string, version: number, isOmitted?: true]
 type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?: Uint8Array]
 
 export class CommandHistory implements MachineHistory {
@@ -46,23 +48,23 @@ export class CommandHistory implements MachineHistory {
 
   /** Oldest first. */
   get calls(): readonly NumberedCall[] {
-    return this.#recorded.flatMap(({ id: _id, answer: _answer, ...recorded }) => {
+    return this.#recorded.flatMap(({ id: _id, answer: _answer, isOmitted, ...recorded }) => {
       const read = unpack(recorded.argument, LIMITS.entryBytes)
-      return read.ok ? [{ ...recorded, argument: read.value }] : []
+      return read.ok ? [{ ...recorded, argument: isOmitted ? undefined : read.value }] : []
     })
   }
 
   add(session: string, seq: number, { name, argument, by, version, answer, errorFields }: RoomCall & Partial<Logged>): void {
     const hasAnswer = answer !== undefined && (name !== '' || answer[0] === 1)
     const packed = hasAnswer ? pack(errorFields === undefined ? answer : [...answer, errorFields]) : undefined
-    this.#push({ session, seq, name, argument: pack(argument), by, version, answer: packed })
+    this.#push({ session, seq, name, argument: pack(argument ?? null), isOmitted: argument === undefined, by, version, answer: packed })
   }
 
   snapshot(): readonly [readonly Caller[], readonly Row[]] {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
-    const rows = this.#recorded.map(({ session, seq, name, argument, by, version, answer }): Row => {
-      const caller = [session, name, by, version] as const
+    const rows = this.#recorded.map(({ session, seq, name, argument, isOmitted, by, version, answer }): Row => {
+      const caller: Caller = isOmitted ? [session, name, by, version, true] : [session, name, by, version]
       const key = JSON.stringify(caller)
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
       return answer === undefined ? [positions.get(key)!, seq, argument] : [positions.get(key)!, seq, argument, answer]
@@ -77,12 +79,12 @@ export class CommandHistory implements MachineHistory {
     const [callers, rows] = arrayOf(snapshot).map(arrayOf)
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
-      const [session, name, by, version] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
+      const [session, name, by, version, isOmitted] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
       const isCaller = typeof session === 'string' && typeof name === 'string' && typeof by === 'string' && isInteger(version)
       // Copies, because a view would keep the whole snapshot in memory.
       const answer = packed instanceof Uint8Array ? new Uint8Array(packed) : undefined
       if (isCaller && isInteger(seq) && argument instanceof Uint8Array)
-        this.#push({ session, seq, name, argument: new Uint8Array(argument), by, version, answer })
+        this.#push({ session, seq, name, argument: new Uint8Array(argument), isOmitted: isOmitted === true, by, version, answer })
     }
   }
 

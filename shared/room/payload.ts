@@ -14,6 +14,7 @@ export type Refusal = readonly [1, message: string, fields?: Branch]
 export interface RoomCall {
   /** Empty for the room's internal commands. */
   readonly name: string
+  /** Undefined if the caller passed none. Older builds read that as null. */
   readonly argument: unknown
   /** The id of the person who submitted the command. */
   readonly by: string
@@ -33,14 +34,15 @@ export interface Logged extends Completed {
 
 /** Throws if the argument is not plain data. */
 export function packCall({ name, argument, by, version }: RoomCall): Uint8Array {
-  return pack([VERSION, name, argument, by, version])
+  return pack([VERSION, name, argument ?? null, by, version, ...(argument === undefined ? [null, null, true] : [])])
 }
 
 /** Leaves out an error's fields if the entry has no space for them. */
 export function packCompleted({ name, argument, by, version, patch, answer }: Completed): Uint8Array {
-  const parts = [VERSION, name, argument, by, version, patch, answer.slice(0, 2)]
-  const withFields = answer.length > 2 ? pack([...parts, null, answer[2]]) : null
-  return withFields !== null && withFields.length <= LIMITS.entryBytes ? withFields : pack(parts)
+  const parts = [VERSION, name, argument ?? null, by, version, patch, answer.slice(0, 2)]
+  const isOmitted = argument === undefined || null
+  const withFields = answer.length > 2 ? pack([...parts, isOmitted, answer[2]]) : null
+  return withFields !== null && withFields.length <= LIMITS.entryBytes ? withFields : pack(isOmitted ? [...parts, isOmitted] : parts)
 }
 
 /** Decodes a submitted command, or the submitted part of a completed one. Null if the bytes are neither. */
@@ -73,7 +75,7 @@ export function isAnswer(value: unknown): value is RoomAnswer {
 function read(bytes: Uint8Array): readonly [RoomCall | null, ...unknown[]] {
   const unpacked = unpack(bytes, LIMITS.roomChangeBytes)
   if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value[0] !== VERSION) return [null]
-  const [, name, argument, by, version, patch, answer, , errorFields] = unpacked.value as readonly unknown[]
+  const [, name, argument, by, version, patch, answer, isOmitted, errorFields] = unpacked.value as readonly unknown[]
   if (typeof name !== 'string' || typeof by !== 'string' || !Number.isSafeInteger(version)) return [null]
-  return [{ name, argument, by, version: version as number }, patch, answer, errorFields]
+  return [{ name, argument: isOmitted === true ? undefined : argument, by, version: version as number }, patch, answer, errorFields]
 }

@@ -80,12 +80,12 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     return this.lastApplied > 0 && this.#machine.kept[2] < this.#rules.version
   }
 
-  /** The optimistic state after these commands, assuming that no other command comes first. */
-  expected(waiting: readonly { readonly bytes: Uint8Array }[]): unknown {
+  /** The state `from` after these commands, assuming that no other command comes first. */
+  expected(waiting: readonly { readonly bytes: Uint8Array }[], from = this.agreed): unknown {
     return waiting.reduce((state, { bytes }) => {
       const given = readCall(bytes)
       return given === null ? state : this.#runner.run(state, given, this.#machine.kept[1]).state
-    }, this.agreed)
+    }, from)
   }
 
   /** False while the command must wait for a leader that runs its version of the app. */
