@@ -145,6 +145,7 @@ export class RoomMember {
       names: this.#names,
       link: this.#place.linkTo(this.secret),
       submit: (bytes) => this.#answers!.submit(bytes), // Set before `open` resolves.
+      now: () => this.#scheduler.now(this.client),
       leave: () => this.#release(handle),
     })
     this.#handles.add(handle)

@@ -19,7 +19,7 @@ export function prepareCall(rules: Rules, name: string, given: readonly unknown[
   const refuse = (): never => {
     throw new Unfit(`${name} was given ${given.length} arguments, but a command takes one. Pass an object, such as { x, y }.`)
   }
-  let context: Context = { by, now: rules.wall() }
+  let context: Context = { by, now: rules.clock?.now(0) ?? rules.wall() }
   if (hasExtraData(given)) {
     if (!isNextIndex(command, given)) refuse()
     // `move(3, 0)` looks like a call by `Array.from`. It shows when the command stores its context, or uses it as a number or a key.

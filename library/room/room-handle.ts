@@ -28,6 +28,8 @@ export interface RoomHandleOptions {
   readonly shown: Presence
   /** Submits a command of the app. Unlike `client.submit`, it delivers an error's fields and tracks the answer. */
   submit(this: void, bytes: Uint8Array): Promise<RoomAnswer>
+  /** The room's time. */
+  now(): number
   leave(this: void): Promise<void>
 }
 
@@ -60,7 +62,7 @@ export class RoomHandle {
       goOn: () => options.client.forceNewCluster().then(() => {}),
       subscribe: (listener) => this.#subscribe(listener),
       getSnapshot: () => this.#snapshot(),
-      now: () => rules.wall(),
+      now: () => options.now(),
       link,
       leave: () => {
         this.#hasLeft = true

@@ -3,9 +3,9 @@ import type { SignalingHere } from '../../server/signaling/virtual-peers.ts'
 
 /** The third argument of a command. */
 export interface CommandContext {
-  /** The id of the person who submitted the command, as in `people`. */
+  /** The id of the person who submitted the command, as in `people`. Empty for a timer and for `onPeople`. */
   readonly by: string
-  /** The leader's time, in ms since 1970. It never decreases, even across leader changes. */
+  /** The room's time, in ms since 1970, which `room.now()` also returns. It never decreases, even across leader changes. */
   readonly now: number
 }
 
@@ -36,12 +36,12 @@ export interface RoomDefinition<
   readonly commands: CheckedCommands<State, Commands, Names>
   /**
    * Timers, by the name of the command that each one runs. When the returned time has come, the leader runs that command without an
-   * argument, once for each time, even if the leader changes.
+   * argument, once for each time, even if the leader changes. If the command throws, the error goes to the leader's console.
    */
   readonly timers?: { readonly [Name in keyof NoInfer<Commands>]?: Timer<State> }
   /**
-   * Mutates `state` like a command. The leader runs it with everybody who is connected, whenever somebody has joined or left. A reload
-   * does not count as leaving.
+   * Mutates `state` like a command. The leader runs it with everybody who is connected, in order of arrival: when somebody joins,
+   * five seconds after somebody has left (so a reload does not count), and a second after the `name` that somebody shows has changed.
    */
   readonly onPeople?: (state: State, people: readonly ConnectedPerson<Me>[], context: CommandContext) => void
   /** This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the state. */

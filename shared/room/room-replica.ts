@@ -20,6 +20,7 @@ import { splitIntoParts } from './parts.ts'
 import { LOST, PatchMachine, valueAfter, type RoomPosition, type RoomValue } from './patch-machine.ts'
 import { compare, fits, largestPath } from './patch.ts'
 import { packCall, packCompleted, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { isDueCommand, withoutMovedTimers, type Task } from './schedule.ts'
 import { Upgrade, type UpgradeChange } from './upgrade.ts'
 
 export { call, type Rules } from './command-runner.ts'
@@ -118,12 +119,20 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   #complete(kept: RoomValue, bytes: Uint8Array): RoomCompletion {
     const given = readCall(bytes) ?? { name: '', argument: null, by: '', version: 1 }
+    let task: Task | null = null
     try {
       const upgrade = kept[2] === this.#rules.version ? noUpgrade(kept) : this.#upgradeOf(kept).change
-      const { state, answer, told } = this.#runner.run(upgrade.value[0], given, kept[1])
-      return this.#toEntries(kept, upgrade, given, [state, told, this.#rules.version, kept[3]], answer)
+      if (isDueCommand(given)) task = this.#runner.dueTask(upgrade.value)
+      const [before, runner] = [upgrade.value[0], this.#runner]
+      const { state, answer, told } = task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
+      const handled = task?.handled ?? kept[3]
+      const bookkeeping = handled && withoutMovedTimers(this.#rules, state, handled)
+      return this.#toEntries(kept, upgrade, given, [state, told, this.#rules.version, bookkeeping], answer)
     } catch (error) {
-      return this.#toEntries(kept, noUpgrade(kept), given, kept, refusalOf(error))
+      const refusal = refusalOf(error)
+      if (task !== null) this.#rules.report?.(`${task.name} failed: ${refusal[1]}`)
+      // A task that fails is recorded too, or it would run again and again.
+      return this.#toEntries(kept, noUpgrade(kept), given, task === null ? kept : [kept[0], kept[1], kept[2], task.handled], refusal)
     }
   }
 
