@@ -14,6 +14,8 @@ export const FILES = {
   cloneDetector: 'shared/host/clone-detector.ts',
   electionStats: 'shared/host/election-stats.ts',
   farewellFrames: 'shared/host/farewell-frames.ts',
+  roomParts: 'shared/room/parts.ts',
+  patchMachine: 'shared/room/patch-machine.ts',
   admission: 'shared/host/admission.ts',
   host: 'shared/host/host.ts',
   hostedNodes: 'shared/host/hosted-nodes.ts',

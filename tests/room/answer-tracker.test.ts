@@ -7,6 +7,7 @@ import { retryOf } from '../../shared/room/missing-commands.ts'
 import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packState, unpackState } from '../../shared/wire/snapshot.ts'
+import { applyAlone } from '../../shared/room/apply-alone.ts'
 
 const SESSION = 't0_ben'
 const numbered = (seq: number): CommandNumber => ({ session: SESSION, seq })
@@ -22,9 +23,8 @@ function clusterWith(answer: () => unknown): RoomReplica {
 
 /** Each command confirms the results before it, so the session table keeps only the last. */
 function run(replica: RoomReplica, { session, seq }: CommandNumber, call = ASK): RoomAnswer {
-  const { bytes } = replica.completing.complete(replica.completing.applied(), call)
-  const body = { type: 'command', command: { header: { session, seq, settled: seq - 1 }, bytes } } as const
-  return replica.apply({ index: replica.lastApplied + 1, term: 1, time: 0, body })!.result
+  applyAlone(replica, { header: { session, seq, settled: seq - 1 }, bytes: call })
+  return replica.resultOf(session, seq)!
 }
 
 function throughSnapshot(replica: RoomReplica, replaced: object = {}): RoomReplica {

@@ -6,6 +6,7 @@ import { errorOf, refusalOf } from '../../shared/room/errors.ts'
 import { isAnswer, packCall, packCompleted, readCompleted } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
+import type { Completion } from '../../shared/host/hosted-replica.ts'
 
 class TableFull extends Error {
   override readonly name = 'TableFull'
@@ -73,7 +74,10 @@ test('O2: a replica that ignores the fields of an error, as older builds do, has
     replica.begin({}, 0)
     return replica
   }) as [RoomReplica, RoomReplica]
-  const { bytes } = leader.completing.complete(leader.completing.applied(), packCall({ name: 'take', argument: 1, by: 'ada', version: 1 }))
+  const { bytes } = leader.completing.complete(
+    leader.completing.applied(),
+    packCall({ name: 'take', argument: 1, by: 'ada', version: 1 }),
+  ) as Completion<unknown>
   const read = unpack(bytes, LIMITS.entryBytes)
   const released = (Object(read.ok && read.value) as unknown[]).slice(0, 7)
   const header = { session: 't0_ada', seq: 1, settled: 0 }

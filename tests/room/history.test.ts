@@ -14,7 +14,14 @@ import { applyAlone } from '../../shared/room/apply-alone.ts'
 interface Talk {
   said: unknown[]
 }
-const commands = { say: (state: Talk, word: unknown) => void state.said.push(word), ignore: () => {} }
+const commands = {
+  say: (state: Talk, word: unknown) => void state.said.push(word),
+  ignore: () => {},
+  refuseText(state: Talk, word: unknown) {
+    if (typeof word === 'string') throw new Error(word)
+    state.said.push(word)
+  },
+}
 const empty = (): RoomReplica => new RoomReplica(replicationOf(1, REPLICA), { version: 1, commands, wall: () => 0 })
 
 function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
@@ -25,7 +32,9 @@ function roomAfter(...calls: readonly NumberedCall[]): RoomReplica {
 }
 
 function run(room: RoomReplica, calls: readonly NumberedCall[]): readonly Entry[] {
-  return calls.flatMap(({ session, seq, ...call }) => applyAlone(room, { header: { session, seq, settled: seq - 1 }, bytes: packCall(call) }))
+  return calls.flatMap(({ session, seq, ...call }) =>
+    applyAlone(room, { header: { session, seq, settled: seq - 1 }, bytes: packCall(call) }),
+  )
 }
 
 function callOf(session: string, seq: number, argument: unknown, name = 'say'): NumberedCall {
@@ -76,8 +85,9 @@ test('O7: large commands shorten the history, and the log supplies the earlier o
   expect(missing.map(({ seq }) => seq)).toEqual(calls.map(({ seq }) => seq))
 })
 
-test('O5: a command that was refused for its size is not rerun in another cluster without its argument', () => {
-  const [refused, other] = [roomAfter(callOf('ann', 1, 'x'.repeat(10_000))), roomAfter()]
+test('O5: a command whose refusal did not fit beside its argument is not rerun in another cluster without its argument', () => {
+  const [refused, other] = [roomAfter(callOf('ann', 1, 'x'.repeat(16_000), 'refuseText')), roomAfter()]
+  expect(refused.resultOf('t0_ann', 1)).toEqual([1, 'x'.repeat(1_000)])
   run(other, missingCommands(stateOnly(refused), other))
   expect(other.agreed).toEqual({ said: [] })
 })

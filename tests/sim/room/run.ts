@@ -8,6 +8,7 @@ import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { counterOf } from './counter.ts'
 import { RoomBrowsers } from './browsers.ts'
+import type { Browsers } from '../recovery/browsers.ts'
 
 export type RoomRunResult = Pick<RunResult, 'seed' | 'violation' | 'steps' | 'answered'>
 
@@ -31,7 +32,7 @@ export async function runRoomSeed({ seed, trace }: { readonly seed: number; read
 }
 
 /** Schedules random commands and faults, one after another, until `end`. */
-function runWorkload(browsers: RoomBrowsers, prng: Prng, end: Millis): void {
+export function runWorkload(browsers: Browsers & Pick<RoomBrowsers, 'add'>, prng: Prng, end: Millis): void {
   const { simulation, network } = browsers
   const later = (run: () => void): void => void simulation.after(prng.between(100, 5_000), () => simulation.now < end && run())
   const cutOff = (alone: SimPage): void => {
@@ -58,7 +59,7 @@ function runWorkload(browsers: RoomBrowsers, prng: Prng, end: Millis): void {
   step()
 }
 
-function reopen(browsers: RoomBrowsers, prng: Prng): void {
+function reopen(browsers: Browsers, prng: Prng): void {
   const closed = browsers.machines.filter(({ pages }) => pages.length === 0)
   if (closed.length > 0) {
     const machine = prng.pick(closed)
