@@ -5,6 +5,7 @@ import { openEarlySocket } from '../../shared/adapters/early-socket.ts'
 import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.ts'
 import { openInTab } from '../../client/tab/open-in-tab.ts'
 import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
+import { leaveWithSuccessor } from './leave-with-successor.ts'
 import { linkTo, pinSecretInUrl, secretIn } from './link.ts'
 import { forgetUnused, notesOfPage } from './room-metadata.ts'
 import { RoomMember, type RoomEnvironment } from './open.ts'
@@ -69,7 +70,7 @@ function environmentOf(server: string, scope: string, as: string, secret: string
       unusedSocket = null
       const mesh = { signalingUrl: server, admits: () => false, openMesh: async (given: OpenMeshOptions) => openMesh(given, earlySocket) }
       const opened = await openInTab(ports, { ...mesh, ...about }, (given) => begin(given))
-      return { ...opened, leave: async () => opened.leave() }
+      return { ...opened, leave: () => leaveWithSuccessor(opened.client, opened.leave) }
     },
   }
 }

@@ -1,0 +1,25 @@
+/** Delays `room.leave()` in a page while a newcomer is about to get its vote, because the farewell hands over only to a voter (L14). */
+import type { Host } from '../../shared/host/host.ts'
+import type { Millis } from '../../shared/host/ports.ts'
+
+/** A newcomer may never catch up, for example if its storage is full. */
+const PROMOTED_WITHIN: Millis = 2_000
+const POLL_MS: Millis = 20
+
+/** Calls `leave`, and does so synchronously unless there is a newcomer to wait for. */
+export async function leaveWithSuccessor(client: { readonly host: Host }, leave: () => void): Promise<void> {
+  const { clock } = client.host.options
+  const deadline = clock.now() + PROMOTED_WITHIN
+  while (isPromotionPending(client.host) && clock.now() < deadline)
+    await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  leave()
+}
+
+/** True if this tab leads, only its machine votes in the committed configuration, and a connected tab of another machine could vote. */
+function isPromotionPending({ main, routes, options: { machine, replica } }: Host): boolean {
+  return (
+    main?.role.name === 'leader' &&
+    main.configurations[0]!.configuration.voters.every((voter) => voter.machine === machine) &&
+    routes.peers.some(({ hello }) => hello.votes && hello.machine !== machine && hello.levels.max >= replica.level)
+  )
+}
