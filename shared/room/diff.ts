@@ -13,7 +13,7 @@ type Moved = ReadonlySet<unknown> | null
 /** Above this size, a smaller patch matters more than the identity of unchanged objects. */
 const LARGE_BYTES = 8_000
 /** About the size of the smallest change of an element. */
-const CHANGE_BYTES = 8
+const CHANGE_BYTES = 6
 
 /** The paths of the changes are those in `after`, and no change touches what another has added. */
 export function diff(before: unknown, after: unknown, path: Path, moved: Moved): Patch {
@@ -23,7 +23,8 @@ export function diff(before: unknown, after: unknown, path: Path, moved: Moved):
   if (moved?.has(before) || moved?.has(after)) return whole
   const changes =
     Array.isArray(before) && Array.isArray(after) ? diffArray(before, after, path, moved) : diffRecord(before, after, path, moved)
-  const mayReplace = changes.length > 1 && (sizeOf(changes, LARGE_BYTES) > LARGE_BYTES || !Object.values(after).some(isBranch))
+  // Replacing the whole value would give unchanged objects in it a new identity.
+  const mayReplace = sizeOf(changes, LARGE_BYTES) > LARGE_BYTES || (changes.length > 1 && !Object.values(after).some(isBranch))
   return mayReplace ? smallest(changes, whole) : changes
 }
 

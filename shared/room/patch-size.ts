@@ -4,7 +4,8 @@ import { isBranch } from './draft.ts'
 
 /** Roughly the bytes of this value. Stops counting soon after `limit`, so a large value is cheap to compare with a small one. */
 export function sizeOf(value: unknown, limit = Infinity): number {
-  if (!isBranch(value)) return typeof value === 'string' ? value.length + 1 : 2
+  if (typeof value === 'number') return value === (value & 0x7f) ? 1 : value === (value & 0xffff) ? 3 : 7
+  if (!isBranch(value)) return typeof value === 'string' ? value.length + 1 : 1
   let size = 1
   for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
     if (size > limit) break

@@ -133,6 +133,7 @@ test.each<[string, ...Operation]>([
       state.todos = state.todos.filter(({ id }) => id % 2 === 1)
     },
   ],
+  ['reverse 5,000 repeated numbers', 5_020, (state) => (state.rolls = state.rolls.toReversed())],
   ['exchange two arrays', 100, (state) => ([state.archive, state.todos] = [state.todos, []])],
   ['rename a key', 100, (state) => Object.assign(state, { points: state.scores, scores: undefined })],
   ['replace a large object by a small one', 40, (state) => (state.scores = { ada: {} } as never)],
