@@ -57,6 +57,11 @@ test('O7: missingCommands finds the commands, in order and with their callers, f
   expect(missingCommands(stateOnly(roomAfter(...calls)), roomAfter(calls[0]!))).toEqual(calls.slice(1))
 })
 
+test('O7: the history in a snapshot tells an omitted argument from null', () => {
+  const calls = [callOf('ann', 1, undefined, 'ignore'), callOf('ann', 2, null, 'ignore')]
+  expect(missingCommands(stateOnly(roomAfter(...calls)), roomAfter())).toStrictEqual(calls)
+})
+
 test.each([undefined, 7, [[], [[0, 1, new Uint8Array(1)]]], [[null], [null]]])(
   'O7: a snapshot with the missing or invalid history %j restores the same state and hash',
   (history) => {

@@ -19,6 +19,16 @@ test('room commands round-trip, and a completed one also decodes as the submitte
   expect(readCompleted(packCall(GIVEN))).toBeNull()
 })
 
+test('W2: an omitted argument is null for older builds, which ignore the flag at index 7', () => {
+  const [given, completed] = [{ ...GIVEN, argument: undefined }, { ...COMPLETED, argument: undefined }]
+  expect(packCall(given)).toEqual(pack([1, 'take', null, 'ada', 1, null, null, true]))
+  expect(packCompleted(completed)).toEqual(pack([1, 'take', null, 'ada', 1, completed.patch, completed.answer, true]))
+  expect(readCall(packCall(given))).toStrictEqual(given)
+  expect(readCompleted(packCall(given))).toBeNull()
+  expect(readCall(packCompleted({ ...completed, answer: [1, 'No', { code: 1 }] }))).toStrictEqual(given)
+  expect(readCall(pack([1, 'take', null, 'ada', 1]))?.argument).toBeNull()
+})
+
 test('W1: malformed room commands decode to null', () => {
   const given = [1, 'take', 12, 'ada', 1]
   const wrong = [[], [2, ...given.slice(1)], [1, 7, 12, 'ada', 1], [1, 'take', 12, null, 1], [1, 'take', 12, 'ada', 0.5], 'take', null]
