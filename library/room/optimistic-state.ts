@@ -56,5 +56,5 @@ export class OptimisticState {
 
 /** Structural sharing: returns `now`, reusing every equal part of `before`. */
 export function shareEqualParts<T>(before: unknown, now: T): T {
-  return patched(before, compare(before, now)) as T
+  return patched(before, compare(before, now, true), true) as T
 }

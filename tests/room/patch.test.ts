@@ -1,5 +1,6 @@
 import fc from '../support/fast-check.ts'
 import { expect, test } from 'vitest'
+import { shareEqualParts } from '../../library/room/optimistic-state.ts'
 import { edit, plain } from '../../shared/room/draft.ts'
 import { compare, fits, largestPath, patched } from '../../shared/room/patch.ts'
 import { pack, unpack } from '../../shared/wire/msgpack.ts'
@@ -208,4 +209,10 @@ test('largestPath names the part of the state that has most of a patch', () => {
   expect(pathOf({ n: 1, game: { log: [1], photo: long } })).toBe('state.game.photo')
   expect(pathOf({ n: 1, game: { log: [long], photo: long } })).toBe('state.game')
   expect(pathOf({ n: long, m: long, game: { log: [long], photo: '' } })).toBe('state')
+})
+
+test('O6: the optimistic state keeps the identity of reordered elements', () => {
+  const before = plain([{ name: 'ada' }, { name: 'ben' }, { name: 'cleo' }], 'start')
+  const after = shareEqualParts(before, structuredClone(before).toReversed())
+  expect(after.map((one) => before.indexOf(one))).toEqual([2, 1, 0])
 })
