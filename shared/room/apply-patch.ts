@@ -2,10 +2,10 @@
 import { LIMITS } from '../limits.ts'
 import { copyOf, isBranch, isFrozenWithin, type Branch } from './draft.ts'
 
-export type Key = string | number
-export type Path = readonly Key[]
+export type PathKey = string | number
+export type Path = readonly PathKey[]
 /** A list of keys, in which `[first, last]` stands for consecutive array indices, ascending or descending. */
-export type Runs = readonly (Key | readonly [first: number, last: number])[]
+export type Runs = readonly (PathKey | readonly [first: number, last: number])[]
 
 /**
  * - `[path, value]` sets a value, `[path]` deletes a key, and `[path, at, removed, added]` splices an array.
@@ -46,7 +46,7 @@ export function applied(state: unknown, patch: unknown, canMove: boolean): { rea
     for (const step of path) {
       const part = hasKey(parent, step) ? parent[step] : null
       if (!isBranch(part)) return null
-      parent = parent[step as Key] = own.has(part) && !Object.isFrozen(part) ? part : copyOf(part)
+      parent = parent[step as PathKey] = own.has(part) && !Object.isFrozen(part) ? part : copyOf(part)
       own.add(parent)
     }
     return parent
@@ -117,7 +117,7 @@ function keysOf(runs: unknown, part: unknown): readonly unknown[] | null {
 }
 
 /** The shortest runs for these keys. */
-export function runsOf(keys: readonly Key[]): Runs {
+export function runsOf(keys: readonly PathKey[]): Runs {
   const runs: Runs[number][] = []
   for (let at = 0, end = 0; at < keys.length; at = ++end) {
     const first = keys[at]!
@@ -137,7 +137,8 @@ export function fits([path, ...change]: readonly unknown[]): boolean {
 }
 
 /** An object is no key: converting it to text throws if its `toString` is not a function. Nor is an array's `length`. */
-const hasKey = (part: Branch, key: unknown): key is Key => !isBranch(key) && Object.prototype.propertyIsEnumerable.call(part, key as Key)
+const hasKey = (part: Branch, key: unknown): key is PathKey =>
+  !isBranch(key) && Object.prototype.propertyIsEnumerable.call(part, key as PathKey)
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 const isIndex = (value: unknown, max: number): value is number =>

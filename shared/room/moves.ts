@@ -1,5 +1,5 @@
 /** Finds values that a command moved to another array or key, so that a patch refers to them instead of repeating them. */
-import { applied, runsOf, type Change, type Key, type Patch, type Path } from './apply-patch.ts'
+import { applied, runsOf, type Change, type PathKey, type Patch, type Path } from './apply-patch.ts'
 import { isBranch, type Branch } from './draft.ts'
 import { sizeOf } from './patch-size.ts'
 
@@ -23,7 +23,7 @@ export function withMoves(before: unknown, patch: Patch): Patch {
   const { removed } = applied(before, patch, true)
   const sources = new Map<unknown, Path>()
   walk(removed, [], (value, path) => sources.set(value, path))
-  const moves = new Map<string, readonly [path: Path, keys: Key[], from: Path, fromKeys: Key[]]>()
+  const moves = new Map<string, readonly [path: Path, keys: PathKey[], from: Path, fromKeys: PathKey[]]>()
 
   const emptied = (value: unknown, path: Path, minBytes = SINGLE_BYTES): unknown => {
     const source = sources.get(value)
