@@ -1,5 +1,6 @@
 /** Golden bytes for every format. If one of these changes, the format needs a new version, and the old one must still be readable. */
 import { describe, expect, test } from 'vitest'
+import { decodeClock, encodeClock } from '../../shared/wire/clock-frame.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
 import { decodeEditing, encodeEditing } from '../../shared/wire/caret-frame.ts'
@@ -148,6 +149,12 @@ describe('golden encodings', () => {
     const golden = '0a9501c410000102030405060708090a0b0c0d0e0f0d00c40d92919901000203a00000c0c0c0'
     expect([hex(encodeLogRequest({})), hex(encodeLogChunk(chunk))]).toEqual(['099101', golden])
     expect(decodeLogChunk(unhex(golden))).toEqual({ ok: true, value: chunk })
+  })
+
+  test('clock frames match their golden bytes', () => {
+    const reply = { request: 7, time: 300 }
+    expect([hex(encodeClock({ request: 7, time: null })), hex(encodeClock(reply))]).toEqual(['0b930107c0', '0b930107cd012c'])
+    expect(decodeClock(unhex('0b930107cd012c'))).toEqual({ ok: true, value: reply })
   })
 
   test('version 1 borrow and lend frames, for tabs up to protocol 6, match their golden bytes', () => {
