@@ -33,6 +33,7 @@ export interface SomeRoom {
   readonly do: Readonly<Record<string, (argument?: unknown) => Promise<never>>>
   readonly link: string
   goOn(): Promise<void>
+  subscribe(listener: (room: SomeRoom) => void): () => void
   leave(): void
 }
 
