@@ -1,6 +1,7 @@
 /** Delays `room.leave()` in a page while a newcomer is about to get its vote, because the farewell hands over only to a voter (L14). */
 import type { Host } from '../../shared/host/host.ts'
 import type { Millis } from '../../shared/host/ports.ts'
+import { reaches } from '../../shared/replica/levels.ts'
 
 /** A newcomer may never catch up, for example if its storage is full. */
 const PROMOTED_WITHIN: Millis = 2_000
@@ -20,6 +21,6 @@ function isPromotionPending({ main, routes, options: { machine, replica } }: Hos
   return (
     main?.role.name === 'leader' &&
     main.configurations[0]!.configuration.voters.every((voter) => voter.machine === machine) &&
-    routes.peers.some(({ hello }) => hello.votes && hello.machine !== machine && hello.levels.max >= replica.level)
+    routes.peers.some(({ hello }) => hello.votes && hello.machine !== machine && reaches(hello.levels, replica.level))
   )
 }

@@ -1,6 +1,6 @@
 /** Runs the autopilot on the leader, about twice per heartbeat interval, with what the other tabs reported. */
 import { autopilot, handOver } from '../autopilot/autopilot.ts'
-import type { AutopilotAction, AutopilotContext, TabReport } from '../autopilot/member-health.ts'
+import { AUTOPILOT, type AutopilotAction, type AutopilotContext, type TabReport } from '../autopilot/member-health.ts'
 import type { Farewell } from '../raft/messages.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -56,7 +56,7 @@ export class AutopilotDriver {
   ): AutopilotAction | null {
     this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
     // Do not throttle in idle mode: heartbeat replies arrive in one burst, and then nothing for seconds.
-    if (node.role.name !== 'leader' || (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2)) return null
+    if (node.role.name !== 'leader' || (!node.rests && now - this.#ranAt < TIMES.heartbeat / 2 && !hasFirstNewcomer(node, now))) return null
     this.#ranAt = now
     const { votersMax, membersMax } = LIMITS
     const { lastIndex } = node.log
@@ -86,6 +86,13 @@ export class AutopilotDriver {
     this.#handedOverAt = now
     return advice
   }
+}
+
+/** True just after a sole voter admitted its only learner. The promotion must not be throttled, because the tab may close first (A19). */
+function hasFirstNewcomer(node: RaftNode, now: Millis): boolean {
+  const { role } = node
+  if (role.name !== 'leader' || role.progress.size !== 1 || configurationOf(node).voters.length !== 1) return false
+  return [...role.progress.values()].every(({ since }) => now - since < AUTOPILOT.up)
 }
 
 /** In a room, a Node program without a data folder never reports itself as visible. Do not mistake that for leaving. */

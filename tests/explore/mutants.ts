@@ -240,7 +240,7 @@ export const MODEL_MUTANTS: readonly ModelMutant[] = [
     patches: [raft('farewell', 'index <= node.saves.durable.lastIndex', 'index <= node.log.lastIndex')],
     invariants: 'harm',
     invariant: /second to lead term 2/,
-    moves: 9,
+    moves: 7,
   },
   {
     rule: 'a removal goes with a farewell only where it decides something',

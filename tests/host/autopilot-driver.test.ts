@@ -45,6 +45,20 @@ test('A5: a farewell removes its sender from the configuration, unless a newer i
   expect(advised(3)).toBeNull()
 })
 
+test('A19: a sole voter promotes its first newcomer in the step of its ack, although the autopilot has just run', () => {
+  const driver = newDriver()
+  const tabs = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
+  const advised = (matchIndex: number, now: number) => {
+    const node = leader(now, ['A'])
+    if (node.role.name !== 'leader') throw new Error('A leads')
+    const progress = new Map([['B', { ...newProgress(SETTINGS, 3, NOW), matchIndex, ackedSentAt: NOW }]])
+    const configurations = [{ index: 1, configuration: { voters: [member('A')], learners: [member('B')] } }]
+    return driver.advise({ ...node, configurations, role: { ...node.role, progress } }, () => tabs, { level: 1 }, now)
+  }
+  expect(advised(0, NOW)).toBeNull()
+  expect(advised(2, NOW + 1)).toMatchObject({ configuration: { voters: [{ node: 'A' }, { node: 'B' }] } })
+})
+
 test('L12: a lagging leader attempts a transfer at most once in thirty seconds, whether or not it succeeds', () => {
   const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: id === 'A' }))
