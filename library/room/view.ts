@@ -9,7 +9,7 @@ import { configurationOf, leaderOf } from '../../shared/raft/node.ts'
 import { isQuorum, membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import type { Device } from '../../shared/wire/hello.ts'
+import { connectedPeople, parsePresence } from '../../shared/room/people.ts'
 import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
@@ -85,16 +85,10 @@ export class RoomViewBuilder {
 
   /** One entry per person, preferring their visible tab. Servers without presence are omitted. */
   #people(own: RoomView['me']): RoomView['people'] {
-    const { client, me, shown, names } = this.#options
+    const { client, me, names } = this.#options
     const { main, routes } = client.host
-    const others = new Map<string, PeerTab>()
-    for (const peer of routes.peers) {
-      const { person, seen, device, shows } = peer.hello
-      if (isPerson(device, shows) && person.id !== me && (seen !== false || !others.has(person.id))) others.set(person.id, peer)
-    }
     if (main !== null) names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    const listed = [...others].map(([id, peer]) => ({ ...presenceOf(peer), id, isMe: false }))
-    return isPerson(client.host.options.device, shown.text) ? [own, ...listed] : listed
+    return [...connectedPeople(client.host)].map(([id, shows]) => (id === me ? own : { ...parsePresence(shows), id, isMe: false }))
   }
 
   #waiting(isCaughtUp: boolean): Waiting | null {
@@ -143,18 +137,7 @@ export class RoomViewBuilder {
   }
 }
 
-/** A server member without presence only stores the room, so it is not listed as a person. */
-const isPerson = (device: Device | undefined, shows = '{}'): boolean => device !== 'server' || shows !== '{}'
-
-function presenceOf({ hello }: PeerTab): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(hello.shows ?? '{}')) as Readonly<Record<string, unknown>>
-  } catch {
-    return {}
-  }
-}
-
-function nameOf(peer: PeerTab): string | undefined {
-  const { name } = presenceOf(peer) as { readonly name?: unknown }
+function nameOf({ hello }: PeerTab): string | undefined {
+  const { name } = parsePresence(hello.shows)
   return typeof name === 'string' ? name : undefined
 }
