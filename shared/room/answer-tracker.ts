@@ -81,13 +81,15 @@ export class AnswerTracker {
     const { records } = replica.history
     if (records !== this.#records) this.#readSessionTable(replica)
     const from = this.#lastRecord === undefined ? 0 : records.lastIndexOf(this.#lastRecord) + 1
-    for (const { id, name, answer } of records.slice(from)) {
+    for (const { id, session, seq, name, answer } of records.slice(from)) {
       const tracked = this.#byId.get(id)
       if (tracked === undefined) continue
-      // A filler's result in the session table is not the command's. Inserting again puts the reports in the order of the log.
-      const latest = answer ?? (name === '' ? undefined : this.#latest.get(tracked))
+      // Inserting again puts the reports in the order of the log.
       this.#latest.delete(tracked)
-      if (latest !== undefined) this.#latest.set(tracked, latest)
+      // The session table may have an answer that the history has dropped. A filler's result there is not the command's.
+      const result = name === '' ? null : replica.resultOf(session, seq)
+      const latest = answer ?? (result && pack(result))
+      if (latest !== null) this.#latest.set(tracked, latest)
     }
     this.#records = records
     this.#lastRecord = records.at(-1)

@@ -90,6 +90,8 @@ export class CommandHistory implements MachineHistory {
 
   #push(added: Omit<HistoryRecord, 'id'>): void {
     const recorded = { ...added, id: idOf(added) }
+    // It would displace all other answers, and then be dropped itself.
+    if (recorded.answer !== undefined && recorded.answer.length > ANSWER_BYTES) recorded.answer = undefined
     this.#recorded.push(recorded)
     this.#bytes += sizeOf(recorded)
     this.#answerBytes += recorded.answer?.length ?? 0

@@ -205,3 +205,14 @@ test('O7: large answers are dropped from the history, oldest first, and their co
   const { records } = throughSnapshot(replica).history
   expect([records.length, records.findIndex(({ answer }) => answer !== undefined)]).toEqual([120, 120 - Math.floor(ANSWER_BYTES / 10_005)])
 })
+
+test('O10: an answer that is too large for the history is reported, and displaces no other', async () => {
+  const answers = [2, 'x'.repeat(ANSWER_BYTES)]
+  const page = new Page(() => 1)
+  const other: RoomReplica = clusterWith(() => answers[other.lastSeq(SESSION)])
+  for (const _ of answers) await page.tracker.submit(ASK)
+  page.switchTo(other)
+  for (const seq of [1, 2]) run(other, numbered(seq))
+  page.tracker.check()
+  expect(page.changes.map(([, [, after]]) => after)).toEqual(answers)
+})
