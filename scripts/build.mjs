@@ -6,6 +6,11 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ROOT, run, tool } from './run.mjs'
 
+/** The examples that the server delivers. A folder among them is a project with a build of its own. */
+const EXAMPLES = readdirSync(join(ROOT, 'examples'), { withFileTypes: true })
+  .filter((entry) => entry.isFile())
+  .map((entry) => `examples/${entry.name}`)
+  .toSorted()
 const SOURCES = [
   'scripts/build.mjs',
   'scripts/compressed.ts',
@@ -15,7 +20,7 @@ const SOURCES = [
   'scripts/service-worker.ts',
   'scripts/simple-peer.ts',
   'client',
-  'examples',
+  ...EXAMPLES,
   'library',
   'shared',
   'vite.config.ts',
@@ -32,7 +37,8 @@ export async function build() {
   if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === sources) return true
   // Always the production build, even from a test runner: Vite would build another page for a different NODE_ENV.
   if (!(await vite('page')) || !(await vite('library for rooms', '--config', 'scripts/room.config.ts'))) return false
-  cpSync(join(ROOT, 'examples'), join(ROOT, 'dist', 'examples'), { recursive: true })
+  for (const file of EXAMPLES) cpSync(join(ROOT, file), join(ROOT, 'dist', file))
+  cpSync(fileURLToPath(import.meta.resolve('qrcode-generator')), join(ROOT, 'dist', 'examples', 'qrcode.js'))
   writeFileSync(STAMP, sources)
   return true
 }

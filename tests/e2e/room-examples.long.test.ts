@@ -1,108 +1,196 @@
 /** The example apps that `npm start` serves, driven through their user interfaces. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, afterEach, expect, test } from 'vitest'
+import { qrCode } from '../../client/ui/list/qr-code.ts'
+import { startServer } from '../../server/server.ts'
 import { TestEnvironment } from '../support/environment.ts'
+import { builtPage, type Site } from '../support/site.ts'
 
-const environment = new TestEnvironment()
-afterAll(() => environment.close())
-
-/** Opens an example in one browser, and its link in another one. */
-async function openInTwoBrowsers(file: string): Promise<readonly [Page, Page]> {
-  const { url } = await environment.site()
-  const open = async (machine: string, link: string): Promise<Page> => {
-    const page = await (await environment.machine(machine)).context.newPage()
-    page.on('pageerror', (error) => problems.push(String(error)))
-    page.on('console', (message) => message.type() === 'error' && problems.push(message.text()))
-    await page.goto(link)
-    return page
-  }
-  const first = await open('A', `${url}examples/${file}`)
-  await first.waitForURL(/#[\w-]{22}$/)
-  const second = await open('B', first.url())
-  await second.getByText('Looking for the others').waitFor({ state: 'hidden' })
-  return [first, second]
-}
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const environment = new TestEnvironment(serve)
+const pages: Page[] = []
 const problems: string[] = []
+afterAll(() => environment.close())
+afterEach(async () => {
+  await Promise.all(pages.splice(0).map((page) => page.close()))
+  expect(problems.splice(0)).toEqual([])
+})
 
-const goOnButton = (page: Page) => page.getByRole('button', { name: 'Go on without those who left' })
+/** Serves the built site, with one more page: a buzzer whose countdown outlasts any test. */
+async function serve(): Promise<Site> {
+  const dist = mkdtempSync(join(tmpdir(), 'flotilla-examples-'))
+  cpSync(await builtPage(), dist, { recursive: true })
+  const buzzer = readFileSync(join(dist, 'examples/buzzer.html'), 'utf8')
+  writeFileSync(join(dist, 'examples/slow-buzzer.html'), buzzer.replace('20_000', '600_000'))
+  const server = await startServer({ port: 0, stun: 0, dist })
+  return { url: `http://localhost:${server.port}/`, close: () => server.close().finally(() => rmSync(dist, { recursive: true })) }
+}
 
-/** A closing leader hands over only to a voter, which a guest becomes after a moment. Otherwise the guest has to decide. */
+/** Opens a link in the browser of the user with this name. */
+async function open(name: string, link: string): Promise<Page> {
+  const page = await (await environment.machine(name)).context.newPage()
+  pages.push(page)
+  page.on('pageerror', (error) => problems.push(String(error)))
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()))
+  await page.goto(link)
+  return page
+}
+
+/** Opens an example in Ada's browser, and its link in Ben's. */
+async function openInTwoBrowsers(file: string): Promise<readonly [Page, Page]> {
+  const ada = await open('Ada', `${(await environment.site()).url}examples/${file}`)
+  await ada.getByLabel('Your name').fill('Ada')
+  const ben = await open('Ben', ada.url())
+  await ben.getByLabel('Your name').fill('Ben')
+  await expect.poll(() => listed(ada, 'Who is here')).toEqual(['Ada (you)', 'Ben'])
+  return [ada, ben]
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name })
+const goOnButton = (page: Page) => button(page, 'Go on without those who left')
+const reads = (page: Page, text: string) => page.getByRole('status').getByText(text).waitFor()
+const listed = (page: Page, name: string) => page.getByRole('list', { name }).getByRole('listitem').allInnerTexts()
+
+/** A closing leader may be gone before it has handed over. Then the guest has to decide. */
 const goOnWhenAsked = (page: Page) => page.addLocatorHandler(goOnButton(page), (button) => button.click())
 
-test('seats example: a user who picks a taken seat is told who took it first', async () => {
-  const [ada, ben] = await openInTwoBrowsers('seats.html')
-  await ada.getByLabel('Your name').fill('Ada')
-  await ben.getByLabel('Your name').fill('Ben')
-  await ada.getByText('Here: you, Ben').waitFor()
-  await ada.getByRole('button', { name: '7', exact: true }).click()
-  await ben.getByRole('button', { name: 'Ada', exact: true }).click()
-  await ben.getByText('Ada was first.').waitFor()
-  await ada.getByRole('button', { name: 'Ada', exact: true }).click()
-  await ada.getByText('Seat 7 is free again.').waitFor()
-  expect(problems).toEqual([])
-})
+async function ask(page: Page, question: string): Promise<void> {
+  await page.getByLabel('Question').fill(question)
+  await button(page, 'Ask').click()
+  await page.getByRole('heading', { name: question }).waitFor()
+}
 
-test('buzzer example: the quiz continues after the user who asked closes their tab', async () => {
-  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
-  await ben.getByRole('button', { name: 'I know it' }).click()
-  await ben.getByText('Nobody has asked yet.').waitFor()
-  await ben.getByLabel('Your name').fill('Ben')
-  await ada.getByLabel('Question').fill('What floats?')
-  await ada.getByRole('button', { name: 'Ask' }).click()
-  await ben.getByRole('heading', { name: 'What floats?' }).waitFor()
-  await ben.getByRole('button', { name: 'I know it' }).click()
-  await ben.getByText('You were first').waitFor()
-  await ada.getByRole('button', { name: 'The answer is right' }).click()
-  await ben.getByText('Ben: 1').waitFor()
-  await goOnWhenAsked(ben)
-  await ada.close()
-  await ben.getByLabel('Question').fill('What sinks?')
-  await ben.getByRole('button', { name: 'Ask' }).click()
-  await ben.getByRole('heading', { name: 'What sinks?' }).waitFor()
-  expect(await ben.getByRole('status').textContent()).toBe('')
-  expect(problems).toEqual([])
-})
-
-test("four in a row example: a move counts although the other player's tab closes at the same moment", async () => {
-  const [ada, ben] = await openInTwoBrowsers('four.html')
-  const cell = (page: Page, column: number, row: number) => page.getByRole('button', { name: `Column ${column}, row ${row}` })
-  await cell(ada, 1, 1).click()
-  await ben.getByText('○ is next.').waitFor()
-  await goOnWhenAsked(ben)
-  // The other tab closes before it can acknowledge the move.
-  await Promise.all([cell(ben, 2, 1).click(), ada.close()])
-  await ben.getByText('● is next.').waitFor()
-  const back = await (await environment.machine('A')).context.newPage()
-  await back.goto(ben.url())
-  await back.getByText('● is next.').waitFor()
-  await cell(back, 1, 2).click()
-  await ben.getByText('○ is next.').waitFor()
-  expect(await cell(ben, 1, 2).textContent()).toBe('●')
-  expect(problems).toEqual([])
-})
-
-test('buzzer example: after the leader crashes, nobody is told that they were first until a player decides to go on', async () => {
-  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
-  await ada.getByLabel('Question').fill('What floats?')
-  await ada.getByRole('button', { name: 'Ask' }).click()
-  await ben.getByRole('heading', { name: 'What floats?' }).waitFor()
-  const devtools = await ada.context().newCDPSession(ada)
-  const crashed = ada.waitForEvent('crash')
+async function crash(page: Page): Promise<void> {
+  const devtools = await page.context().newCDPSession(page)
+  const crashed = page.waitForEvent('crash')
   void devtools.send('Page.crash').catch(() => {})
   await crashed
-  await ben.getByRole('button', { name: 'I know it' }).click()
-  await goOnButton(ben).waitFor()
-  expect(await ben.getByRole('status').textContent()).toBe('')
-  await goOnButton(ben).click()
-  // The question may have expired meanwhile.
-  await ben.getByText(/You were first|Too late/).waitFor()
+}
+
+/** Checks the page with axe in both themes, at a phone's width, where nothing may stick out. */
+async function expectAccessible(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 320, height: 700 })
+  await page.evaluate(AXE)
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme })
+    const found = 'axe.run({ preload: false }).then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))'
+    expect(await page.evaluate(found)).toEqual([])
+  }
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
+}
+
+test('seats example: a user who picks a taken seat is told who took it first, and sees whose seat is whose', async () => {
+  const [ada, ben] = await openInTwoBrowsers('seats.html')
+  await button(ada, 'Seat 7, free').click()
+  await button(ben, 'Seat 8, free').click()
+  await reads(ben, 'Seat 8 is yours.')
+  await button(ben, 'Seat 7, Ada').click()
+  await reads(ben, 'Ada was first.')
+  const seats = ['Seat 7, Ada', 'Seat 8, yours', 'Seat 9, free']
+  const colors = await Promise.all(seats.map((seat) => button(ben, seat).evaluate((node) => getComputedStyle(node).backgroundColor)))
+  expect(new Set(colors).size).toBe(3)
+  await expectAccessible(ben)
+  await button(ada, 'Seat 7, yours').click()
+  await reads(ada, 'Seat 7 is free again.')
+})
+
+test('an example copies its link, and its QR code has the address that a phone can reach', async () => {
+  const page = await open('Ada', 'about:blank')
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://laptop.local:3443/'] } }))
+  await page.goto(`${(await environment.site()).url}examples/seats.html`)
+  await button(page, 'Copy link').click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url())
+  const { path } = qrCode(`https://laptop.local:3443/examples/seats.html${new URL(page.url()).hash}`)
+  const withoutQuietZone = path.replaceAll(/M(\d+) (\d+)/g, (_, x, y) => `M${x - 4} ${y - 4}`)
+  await expect.poll(() => page.getByRole('img', { name: 'QR code' }).locator('path').getAttribute('d')).toBe(withoutQuietZone)
+})
+
+test('buzzer example: a right answer gives one point, and players with the same name have their own points', async () => {
+  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
+  for (const page of [ada, ben]) await page.getByLabel('Your name').fill('constructor')
+  for (const [asker, player] of [[ada, ben] as const, [ben, ada] as const]) {
+    await ask(asker, asker === ada ? 'What floats?' : 'What sinks?')
+    await button(player, 'Buzz').click()
+    await reads(player, 'You were first')
+    await button(asker, 'The answer is right').waitFor()
+    await button(asker, 'The answer is right').evaluate((node: HTMLElement) => [node.click(), node.click()])
+    await reads(player, 'You get a point.')
+  }
+  await expect.poll(() => listed(ben, 'Points')).toEqual(['constructor: 1', 'constructor: 1'])
+  await expectAccessible(ben)
+})
+
+test('buzzer example: the countdown ends and the quiz continues after the user who asked closes their tab', async () => {
+  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
+  await ask(ada, 'What floats?')
+  await ben
+    .getByRole('timer')
+    .getByText(/^\d+ s$/)
+    .waitFor()
+  await goOnWhenAsked(ben)
   await ada.close()
+  await reads(ben, 'Time is up.')
+  await ask(ben, 'What sinks?')
+})
+
+test('buzzer example: a player is first only after deciding to go on, and one player is first after the sides meet', async () => {
+  const [ada, ben] = await openInTwoBrowsers('slow-buzzer.html')
+  const cy = await open('Cy', ada.url())
+  await cy.getByLabel('Your name').fill('Cy')
+  await ask(ada, 'What floats?')
+  for (const page of [ben, cy]) await reads(page, 'Buzz if you know it.')
+  await Promise.all([ada, cy].map(crash))
+  await button(ben, 'Buzz').click()
+  await goOnButton(ben).waitFor()
+  expect(await ben.getByRole('status').textContent()).toBe('Buzz if you know it.')
+  await goOnButton(ben).click()
+  await reads(ben, 'You were first')
+  // Ben's page is paused, so Cy returns to a room without him.
+  const debuggerOfBen = await ben.context().newCDPSession(ben)
+  await debuggerOfBen.send('Debugger.enable')
+  await debuggerOfBen.send('Debugger.pause')
+  const cyAgain = await open('Cy', ben.url())
+  await goOnButton(cyAgain).click()
+  await button(cyAgain, 'Buzz').click()
+  await reads(cyAgain, 'You were first')
+  await debuggerOfBen.send('Debugger.disable')
+  const statuses = async () => (await Promise.all([ben, cyAgain].map((page) => page.getByRole('status').textContent()))).join(' | ')
+  const agreed = /^(?:You were first: answer! \| Ben was first\.|Cy was first\. \| You were first: answer!)$/
+  await expect.poll(statuses, { timeout: 60_000 }).toMatch(agreed)
+})
+
+test("four in a row example: a move counts although the other player's tab closes at the same moment, and the winning line is marked", async () => {
+  const [ada, ben] = await openInTwoBrowsers('four.html')
+  await button(ada, 'Column 1').click()
+  await reads(ben, 'Drop a piece to play yellow.')
+  await goOnWhenAsked(ben)
+  // The other tab closes before it can acknowledge the move.
+  await Promise.all([button(ben, 'Column 2').click(), ada.close()])
+  await reads(ben, 'Waiting for red to move.')
+  const back = await open('Ada', ben.url())
+  for (const [k, column] of [1, 2, 1, 2, 1].entries()) {
+    const player = k % 2 === 0 ? back : ben
+    await reads(player, 'Your turn.')
+    await button(player, `Column ${column}`).press('Enter')
+  }
+  await reads(back, 'You have won.')
+  await reads(ben, 'Four in a row for red.')
+  expect(await listed(ben, 'Players')).toEqual(['Ada', 'You'])
+  expect(await button(ben, 'Column 1: red, red, red, red').locator('.winning').count()).toBe(4)
+  expect(await ben.locator('.winning').count()).toBe(4)
+  await expectAccessible(ben)
+})
+
+test('the list of examples has no axe violations', async () => {
+  await expectAccessible(await open('Ada', `${(await environment.site()).url}examples/`))
 })
 
 test.each(['seats', 'buzzer', 'four'])('%s example: a link to a room with no members online tells the user what to do', async (name) => {
-  const { url } = await environment.site()
-  const page = await (await environment.machine('B')).context.newPage()
-  await page.goto(`${url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
-  expect(await page.getByRole('status').textContent()).toContain('ask whoever sent the link to open it')
-  await page.close()
+  const page = await open('Ben', `${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
+  await page.getByText('ask whoever sent the link to open it').waitFor()
 })

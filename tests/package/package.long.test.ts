@@ -108,7 +108,7 @@ async function takeSeat(address: string): Promise<void> {
     const tab = await browser.newPage()
     await tab.goto(address)
     await tab.waitForURL(/#[\w-]{22}$/)
-    await tab.getByRole('button', { name: '7', exact: true }).click()
+    await tab.getByRole('button', { name: 'Seat 7, free' }).click()
     await tab.getByText('Seat 7 is yours.').waitFor()
   } finally {
     await browser.close()

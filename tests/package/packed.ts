@@ -25,9 +25,12 @@ export class Packed {
     await run(PACK[0], [...PACK.slice(1), '--pack-destination', this.folder], { cwd: ROOT, shell })
     mkdirSync(this.installed, { recursive: true })
     await run('tar', ['-xzf', this.file, '-C', this.installed, '--strip-components=1'])
-    const { dependencies, bin } = JSON.parse(readFileSync(join(this.installed, 'package.json'), 'utf8'))
-    for (const name of [...Object.keys(dependencies), ...others]) this.#link(join(ROOT, 'node_modules', name), name)
-    this.#link(join(this.installed, bin.flotilla), '.bin/flotilla')
+    const { dependencies } = this.#manifest('flotilla')
+    for (const name of new Set([...Object.keys(dependencies), ...others])) this.#link(join(ROOT, 'node_modules', name), name)
+    for (const name of ['flotilla', ...others]) {
+      const { bin = {} } = this.#manifest(name)
+      for (const [command, file] of Object.entries(bin)) this.#link(join(this.modules, name, file), `.bin/${command}`)
+    }
   }
 
   get file(): string {
@@ -39,6 +42,10 @@ export class Packed {
 
   remove(): void {
     rmSync(this.folder, { recursive: true })
+  }
+
+  #manifest(name: string): { readonly dependencies: object; readonly bin?: Record<string, string> } {
+    return JSON.parse(readFileSync(join(this.modules, name, 'package.json'), 'utf8'))
   }
 
   #link(from: string, name: string): void {

@@ -22,7 +22,7 @@ async function takePractice(browser: Browser, url: string): Promise<void> {
 /** The seats example: two users in two browsers want the same seat. */
 async function takeSeats(browser: Browser, url: string): Promise<void> {
   const open = async (link: string, name: string) => {
-    const page = await (await browser.newContext({ viewport: { width: 800, height: 610 } })).newPage()
+    const page = await (await browser.newContext({ viewport: { width: 1080, height: 720 } })).newPage()
     await page.goto(link)
     await page.getByLabel('Your name').fill(name)
     return page
@@ -30,10 +30,10 @@ async function takeSeats(browser: Browser, url: string): Promise<void> {
   const first = await open(`${url}examples/seats.html`, 'Ada')
   await first.waitForURL(/#/)
   const second = await open(first.url(), 'Ben')
-  await first.getByText('Here: you, Ben').waitFor()
-  for (const seat of ['9', '10']) await first.getByRole('button', { name: seat, exact: true }).click()
-  await second.getByRole('button', { name: '15', exact: true }).click()
-  await second.getByRole('button', { name: 'Ada', exact: true }).first().click()
+  await first.getByRole('listitem').getByText('Ben').waitFor()
+  for (const seat of ['9', '10']) await first.getByRole('button', { name: `Seat ${seat},` }).click()
+  await second.getByRole('button', { name: 'Seat 15,' }).click()
+  await second.getByRole('button', { name: ', Ada' }).first().click()
   await second.getByText('Ada was first.').waitFor()
   await second.screenshot({ path: join(DOCS, 'seats.png') })
 }

@@ -1,0 +1,137 @@
+// What all examples show around their game: who is here, the user's name, the link with its QR code, and what the room is waiting for.
+
+const HUES = ['Cobalt', 'Vermilion', 'Viridian', 'Ochre', 'Plum', 'Rose', 'Umber', 'Slate']
+const BOAT = `<svg class="boat" viewBox="0 0 24 24" aria-hidden="true">
+  <path d="M13 3.4c4 4 6.2 8.4 6.7 13.2H13z" /><path opacity=".55" d="M11 6.4v10.2H4.8C7.4 14 9.8 10.6 11 6.4z" />
+  <path class="hull" d="M11.4 2h1.2v16.4h9l-2 4.1a2.6 2.6 0 0 1-2.4 1.5H6.8a2.6 2.6 0 0 1-2.4-1.5l-2-4.1h9z" /></svg>`
+const HEADER = `<span id="count"></span><span id="boats"></span><button id="copy" class="primary" aria-live="polite">Copy link</button>`
+const NOTICE = `<div id="notice" hidden><p id="reason" role="alert"></p><button id="go-on">Go on without those who left</button></div>`
+const SIDEBAR = `<aside>
+  <section>
+    <h2>Who is here</h2>
+    <ul id="people" aria-label="Who is here"></ul>
+    <label>Your name <input id="name" maxlength="30" autocomplete="given-name" /></label>
+  </section>
+  <section>
+    <h2>Invite the others</h2>
+    <svg id="qr" role="img" aria-label="QR code of the link" shape-rendering="crispEdges"><path /></svg>
+    <p id="qr-hint">Point a phone at this to join.</p>
+    <label>Link <input id="link" readonly /></label>
+  </section>
+</aside>`
+const REASONS = {
+  anybody: 'Nobody who has this room is here. If nobody comes, ask whoever sent the link to open it.',
+  state: 'Loading the room from the others.',
+  reload: 'Reload this page to continue.',
+  storage: 'This browser cannot store the room. Free some space, then reload.',
+}
+
+export const $ = (id) => document.getElementById(id)
+
+/** Creates an element. Strings among the children become text, never HTML. */
+export function element(tag, properties, ...children) {
+  const node = Object.assign(document.createElement(tag), properties)
+  node.append(...children)
+  return node
+}
+
+/** Sets the status line. Repeating a text does nothing, so that screen readers announce it once. */
+export const say = (text) => setText($('status'), text)
+
+function setText(node, text) {
+  if (node.textContent !== text) node.textContent = text
+}
+
+const hueOf = (id) => HUES[id.split('').reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % HUES.length]
+
+/** A person's colour as a CSS value, the same in every browser. */
+export const colorOf = (id) => `var(--${hueOf(id).toLowerCase()})`
+
+/** A person without a name is called by their colour. */
+export const nameOf = ({ id, name }) => name || hueOf(id)
+
+export const boatOf = (id) => element('span', { innerHTML: BOAT, style: `color: ${colorOf(id)}` })
+
+/** Adds the common parts to the page, and keeps them up to date. */
+export function showRoom(room) {
+  document.querySelector('header').insertAdjacentHTML('beforeend', HEADER)
+  document.querySelector('main').insertAdjacentHTML('afterend', SIDEBAR)
+  $('status').insertAdjacentHTML('afterend', NOTICE)
+  editName(room)
+  offerLink(room.link)
+  // After goOn, both sides may agree on different things. So a person decides, never the page.
+  $('go-on').addEventListener('click', () => room.goOn())
+
+  room.subscribe(({ people, waiting }) => {
+    $('count').textContent = people.length === 1 ? 'Only you' : `${people.length} here`
+    $('boats').replaceChildren(...people.slice(0, 5).map(({ id }) => boatOf(id)))
+    $('people').replaceChildren(...people.map((one) => element('li', {}, boatOf(one.id), nameOf(one) + (one.isMe ? ' (you)' : ''))))
+    $('notice').hidden = waiting === null
+    $('go-on').hidden = waiting?.for !== 'people'
+    setText($('reason'), waiting === null ? '' : reasonFor(waiting))
+  })
+}
+
+function reasonFor(waiting) {
+  if (waiting.for !== 'people') return REASONS[waiting.for]
+  const names = new Intl.ListFormat('en').format(waiting.people.map(nameOf)) || 'the others'
+  return `Waiting for ${names}. If you go on while they are still playing, results may change when they return.`
+}
+
+function editName(room) {
+  const showName = () => room.show({ name: $('name').value.trim() })
+  try {
+    $('name').value = localStorage.getItem('flotilla-example-name') ?? ''
+    $('name').addEventListener('input', () => localStorage.setItem('flotilla-example-name', $('name').value))
+  } catch {
+    // The browser blocks site data, so the name lasts until the page closes.
+  }
+  $('name').placeholder = hueOf(room.me.id)
+  $('name').addEventListener('input', showName)
+  showName()
+}
+
+function offerLink(link) {
+  $('link').value = link
+  $('link').addEventListener('focus', () => $('link').select())
+  $('copy').addEventListener('click', async () => {
+    try {
+      await navigator.clipboard.writeText(link)
+      $('copy').textContent = 'Copied'
+      setTimeout(() => ($('copy').textContent = 'Copy link'), 2000)
+    } catch {
+      // Pages on plain http have no clipboard, so the user copies the selected link.
+      $('link').focus()
+    }
+  })
+  void drawQrCode(link)
+}
+
+async function drawQrCode(link) {
+  // The build copies this file from the package qrcode-generator.
+  const [{ default: qrcode }, target] = await Promise.all([import('./qrcode.js'), linkForPhones(link)])
+  if (target === null)
+    $('qr-hint').textContent = 'This link works only on this computer. Open it in a private window to be a second player.'
+  else if (target !== link) $('qr-hint').textContent += ' It must be in the same network, and may warn that it does not know this computer.'
+  const code = qrcode(0, 'M')
+  code.addData(target ?? link)
+  code.make()
+  const size = code.getModuleCount()
+  const modules = Array.from({ length: size * size }, (_, k) => [k % size, Math.floor(k / size)])
+  const squares = modules.filter(([x, y]) => code.isDark(y, x)).map(([x, y]) => `M${x} ${y}h1v1h-1z`)
+  $('qr').setAttribute('viewBox', `-4 -4 ${size + 8} ${size + 8}`)
+  $('qr').firstChild.setAttribute('d', squares.join(''))
+}
+
+/** A phone cannot open localhost, so this asks the Flotilla server for its address in the network. Null if it has none. */
+async function linkForPhones(link) {
+  const isLocal = (url) => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname)
+  if (!isLocal(link)) return link
+  try {
+    const { addresses } = await (await fetch('../addresses')).json()
+    const address = addresses.find((one) => !isLocal(one))
+    return address === undefined ? null : new URL(link.slice(link.lastIndexOf('examples/')), address).href
+  } catch {
+    return null
+  }
+}
