@@ -46,6 +46,21 @@ test('N15: a newcomer to a large room awaits tabs until it has reached the last 
   expect([reached(newcomer), newcomer.mesh.awaitsTabs]).toEqual([6, false])
 })
 
+test('O16: a mesh is connecting until it has a link to every tab in the room', async () => {
+  room('aBcdEf')
+  await clock.pass(10_000)
+  const { mesh } = room('g')[0]!
+  const phases = [mesh.isConnecting]
+  for (const ms of [2_000, 10_000]) phases.push(await clock.pass(ms).then(() => mesh.isConnecting))
+  expect(phases).toEqual([true, true, false])
+})
+
+test('O16: a mesh is no longer connecting once an attempt to reach the signaling server has failed', () => {
+  const tab = air.open('a')
+  tab.failToConnect()
+  expect(tab.mesh.isConnecting).toBe(false)
+})
+
 test('N15: a small room is a full mesh', async () => {
   const tabs = room('aBcd')
   await clock.pass(10_000)

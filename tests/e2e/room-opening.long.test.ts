@@ -1,0 +1,40 @@
+/** What a page has when `openRoom` resolves, in real browsers. */
+import { afterAll, expect, test } from 'vitest'
+import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RoomEnvironment, SEATS, type RoomTab } from '../support/room-tab.ts'
+
+const [environment, released] = [new RoomEnvironment(), unpackReleasedPrograms()]
+afterAll(async () => {
+  await environment.close()
+  released.remove()
+})
+
+/** Opens another room in this tab's page, and returns what it shows when `openRoom` resolves. */
+function countAtOpening({ page }: RoomTab, link: string): Promise<unknown> {
+  return page.evaluate(`openRoom({ ...${SEATS}, link: '${link}' }).then(({ state, waiting }) => [state.count, waiting])`)
+}
+
+test('O16: a returning browser opens the room with the agreed state', async () => {
+  const ada = await environment.open('A', 'Ada')
+  const { link } = await ada.view()
+  const ben = await environment.open('B', 'Ben', link)
+  expect(await ben.do('count')).toBe(1)
+  await ben.page.close()
+  for (let k = 0; k < 50; k++) await ada.do('count')
+  const again = await environment.open('B', 'Ben')
+  expect(await countAtOpening(again, link)).toEqual([51, null])
+})
+
+test('a leader of release 17beb1e runs a command without an argument from a newer page', async () => {
+  const { context } = await environment.machine('old')
+  await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  const old = await environment.open('old', 'Olga')
+  expect(await old.do('count')).toBe(1)
+  const young = await environment.open('A', 'Ada')
+  const { link } = await old.view()
+  expect(await countAtOpening(young, link)).toEqual([1, null])
+  const answers = await young.page.evaluate(
+    `openRoom({ ...${SEATS}, link: '${link}' }).then((room) => Promise.all([room.do.where(), room.do.count()]))`,
+  )
+  expect(answers).toEqual(['Olga', 2])
+})
