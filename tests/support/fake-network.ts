@@ -199,6 +199,11 @@ export class FakeNetworkTab {
     this.#events!.down()
   }
 
+  /** Reports a failed attempt to reach the signaling server, as the real client does. */
+  failToConnect(): void {
+    this.#events!.count('signaling:connect')
+  }
+
   /** Delivers a signal with any sender id. */
   receive(from: string, bytes: Uint8Array): void {
     this.#events!.signal(from, bytes)
