@@ -73,7 +73,7 @@ test('`as` opens a room as another person with its own storage and vote, and sta
   expect(page.url()).toContain('as=b:n')
   const elsewhere = await environment.open('A', 'Ada', page.url(), SEATS.replace('start:', "as: 'b:n', start:"))
   expect((await elsewhere.view()).people[0]!.id).toBe(id)
-  await run(page, 'await room.leave(); await ben.leave()')
+  expect(await run(page, 'await room.leave(); return ben.do.count()')).toBe(1)
   await page.close()
   // Only a voter with its own copy can continue alone after a reload.
   await elsewhere.page.reload()
