@@ -35,11 +35,14 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const secretAtCall = secretIn(options.link)
   const turn = queue.then(async () => {
     const secret = secretAtCall ?? secretIn(options.link)
-    const known = members.get(keyOf(secret))
+    const earlier = members.get(keyOf(secret))
+    const known = earlier?.leaving === undefined ? earlier : undefined
+    // A member that is leaving still holds this page's node.
+    if (known === undefined) await earlier?.leaving
     const member = known ?? (await RoomMember.open(environmentOf(server, scope, as, secret), options))
     const key = keyOf(member.secret)
     members.set(key, member)
-    if (known === undefined) member.onLeave.push(() => members.delete(key))
+    if (known === undefined) member.onLeft = () => members.delete(key)
     if (options.link === undefined) member.onLeave.push(pinSecretInUrl(member.secret))
     return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options))] as const
   })

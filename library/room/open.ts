@@ -71,8 +71,10 @@ function replicationFor({ version, timers, onPeople }: Rules): ReplicaSettings {
 }
 
 export class RoomMember {
-  /** Called when the member leaves the room. */
+  /** Called when the member begins to leave the room. */
   readonly onLeave: (() => void)[] = []
+  /** Called when it has stopped, before `leaving` resolves. */
+  onLeft = (): unknown => null
   secret!: string
   readonly #place: RoomEnvironment
   /** Changed in place by `reopen`. */
@@ -84,8 +86,8 @@ export class RoomMember {
   #givenPresence: string
   readonly #otherApps = new OtherAppDetector()
   readonly #handles = new Set<RoomHandle>()
-  /** The handles that keep this member in the room. */
-  readonly #holders = new Set<RoomHandle>()
+  /** What keeps this member in the room: handles, and the options of a call that is restarting it. */
+  readonly #holders = new Set<object>()
   #me!: string
   #opened: OpenRoom | undefined
   #names!: KnownPeople
@@ -131,6 +133,11 @@ export class RoomMember {
     return this.#opened!.client // Set before `open` resolves.
   }
 
+  /** Undefined until the last handle has left. Resolves once the member has stopped. */
+  get leaving(): Promise<void> | undefined {
+    return this.#leaving
+  }
+
   addHandle({ start }: UntypedRoomOptions): RoomHandle {
     const client = (): RoomClient => this.client
     const handle: RoomHandle = new RoomHandle({
@@ -153,7 +160,7 @@ export class RoomMember {
     return handle
   }
 
-  /** Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs. */
+  /** Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs (O17). */
   async reopen(options: UntypedRoomOptions): Promise<RoomHandle> {
     const [rules, next] = [this.#rules, rulesOf(options)]
     const isNewVersion = next.version !== rules.version
@@ -170,13 +177,14 @@ export class RoomMember {
       timers: { ...rules.timers, ...next.timers },
       onPeople: next.onPeople ?? rules.onPeople,
     }
-    if (!this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
-    else Object.assign(rules, next, isHotUpdate || isNewVersion ? {} : merged)
     // Replaced code will never call `leave`.
     if (isHotUpdate) this.#holders.clear()
+    if (isNewVersion) await this.#restart(options)
+    else if (this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, next, isHotUpdate ? {} : merged)
+    else Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
+    this.#holders.delete(options)
     const handle = this.addHandle(options)
-    if (isNewVersion) await this.#restart()
-    else this.client.host.resendHello()
+    this.client.host.resendHello()
     this.#changed()
     return handle
   }
@@ -204,9 +212,13 @@ export class RoomMember {
   }
 
   /** A node's levels follow from the app's version, and are fixed while it runs. */
-  async #restart(): Promise<void> {
+  async #restart(options: UntypedRoomOptions): Promise<void> {
     const stopped = this.client
+    this.#holders.add(options)
     await this.#opened?.leave()
+    // Only now, because the old node may lead until it has left.
+    Object.assign(this.#rules, rulesOf(options))
+    this.#otherApps.adopt(this.#rules.version, options.commands)
     await this.#connect()
     inheritCommands(this.client, stopped)
   }
@@ -225,7 +237,7 @@ export class RoomMember {
     if (this.#holders.size > 0) return void this.#handles.delete(handle)
     if (this.#leaving === undefined) {
       for (const listener of this.onLeave) listener()
-      this.#leaving = this.#opened?.leave()
+      this.#leaving = this.#opened?.leave().finally(this.onLeft)
       for (const { room } of this.#handles) room.leave().catch(() => {}) // The caller gets the error below.
     }
     return this.#leaving

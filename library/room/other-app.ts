@@ -41,11 +41,11 @@ export class OtherAppDetector {
     if (own.length > 0 && found.length > 0 && !own.some((key) => found.includes(key))) this.#warn('state keys', found, own)
   }
 
-  /** Adding, removing or renaming a few commands does not make another app. */
+  /** An app that has at least half of the other's commands, or the other way round, counts as the same app after an edit. */
   #differs([version, ...theirs]: Signature): boolean {
     const [ownVersion, ...own] = this.#own
     const fewest = Math.min(own.length, theirs.length)
-    const isOther = version === ownVersion && fewest > 0 && 2 * own.filter((name) => theirs.includes(name)).length <= fewest
+    const isOther = version === ownVersion && 2 * own.filter((name) => theirs.includes(name)).length < fewest
     return isOther && this.#warn('commands', theirs, own)
   }
 

@@ -17,8 +17,10 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
   hot?.on('vite:afterUpdate', () => (updatingUntil = performance.now() + SETTLE_MS))
 
   // The frames of the players page share one console, so only the first to see an event logs it.
-  const owner: Window & { flotillaLogged?: Set<string> } = frameElement === null ? window : parent
+  const owner: Window & { flotillaLogged?: Set<string>; flotillaPlayers?: Map<string, string | undefined> } = frameElement === null ? window : parent
   const logged = (owner.flotillaLogged ??= new Set())
+  /** The names of the frames by person id, for people whose presence has no name. */
+  const players = (owner.flotillaPlayers ??= new Map())
   const logOnce = (key: string, text: string, ...details: unknown[]): void => {
     // oxlint-disable-next-line no-console -- this is the log
     if (!logged.has(key)) console.log('%s', `[flotilla] ${text}`, ...details)
@@ -42,7 +44,7 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
     } catch {
       // A peer's presence may be any text.
     }
-    return id.slice(0, 6) || 'the room'
+    return players.get(id) ?? (id.slice(0, 6) || 'the room')
   }
 
   function leaderOf(client: RoomClientApi, me: string): string | null {
@@ -84,6 +86,7 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
     },
     changed(client, me, unpack) {
       if (!isLogging) return
+      players.set(me, frameElement?.getAttribute('data-flotilla-as') ?? undefined)
       logCommands(client, me, unpack)
       const leader = leaderOf(client, me)
       if (leader !== null) logOnce(`${client.host.cluster} ${client.host.main?.currentTerm}`, `${leader} leads`)

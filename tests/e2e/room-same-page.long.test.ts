@@ -24,11 +24,16 @@ async function linkAfter(page: Page, navigate: () => Promise<unknown>): Promise<
   return page.evaluate('opened.then(({ link }) => new URL(link).hash)')
 }
 
-test('a second openRoom in a page replaces the commands without a second member, and each handle leaves only for itself', async () => {
+test('O17: a second openRoom in a page replaces the commands without a second member, and each handle leaves only for itself', async () => {
   const { page } = await environment.open('A', 'Ada')
   const warnings = warningsOf(page)
-  await run(page, `room.show({ name: 'Ada L.' }); window.second = await openRoom({ ...seats, commands: { take: seats.commands.take, count: (state) => (state.count += 10), fresh: () => 'new' } })`)
-  expect(await run(page, `return [await room.do.count(), await second.do.fresh(), await room.do.where(), second.me.name, ${TABS}]`)).toEqual([10, 'new', 'Ada', 'Ada L.', 1])
+  await run(
+    page,
+    `room.show({ name: 'Ada L.' }); window.second = await openRoom({ ...seats, commands: { take: seats.commands.take, count: (state) => (state.count += 10), fresh: () => 'new' } })`,
+  )
+  expect(
+    await run(page, `return [await room.do.count(), await second.do.fresh(), await room.do.where(), second.me.name, ${TABS}]`),
+  ).toEqual([10, 'new', 'Ada', 'Ada L.', 1])
   await run(page, 'await second.leave(); await second.leave()')
   await expect(run(page, 'await second.do.count()')).rejects.toThrow('left the room')
   expect(await run(page, 'return room.do.count()')).toBe(20)
@@ -51,7 +56,7 @@ test('open, leave and open at once, as under StrictMode, create a single room th
   await page.close()
 })
 
-test('a second openRoom with a higher version upgrades the room, and a pending command still answers its caller', async () => {
+test('O17: a second openRoom with a higher version upgrades the room, and a pending command still answers its caller', async () => {
   const { page } = await environment.open('A', 'Ada')
   const warnings = warningsOf(page)
   const statements = `
@@ -63,9 +68,19 @@ test('a second openRoom with a higher version upgrades the room, and a pending c
   await page.close()
 })
 
-test('`as` opens a room as another person with its own storage and vote, and stays out of the link', async () => {
+test('O17: a second openRoom in a page adds timers and onPeople to a running room', async () => {
   const { page } = await environment.open('A', 'Ada')
-  await run(page, `history.replaceState(null, '', location.href.replace('#', '&as=b:n#')); window.ben = await openRoom({ ...seats, as: 'b:n' })`)
+  await run(page, `await openRoom({ ...seats, timers: { count: () => 1 }, onPeople(state, people) { state.seats[0] = people[0].name } })`)
+  await expect.poll(() => run(page, 'return room.state')).toEqual({ seats: { 0: 'Ada' }, count: 1 })
+  await page.close()
+})
+
+test('O18: `as` opens a room as another person with its own storage and vote, and stays out of the link', async () => {
+  const { page } = await environment.open('A', 'Ada')
+  await run(
+    page,
+    `history.replaceState(null, '', location.href.replace('#', '&as=b:n#')); window.ben = await openRoom({ ...seats, as: 'b:n' })`,
+  )
   await expect.poll(() => run(page, 'return room.people.length')).toBe(2)
   const id = await run(page, 'await ben.do.take(1); return ben.me.id')
   expect(await run(page, 'return room.do.take(1)')).toEqual({ takenBy: id })

@@ -16,7 +16,7 @@ declare const rooms: readonly SomeRoom[]
 const MAIN = `
   import { openRoom } from './room.js'
   import { app } from './app.js'
-  window.room = await openRoom({ ...app, me: { name: new URLSearchParams(location.search).get('as') } })
+  window.room = await openRoom({ ...app, me: { name: location.search.includes('Ada') ? 'Ada' : '' } })
   ;(window.rooms ??= []).push(room)
   room.subscribe(({ state, people }) => (document.body.textContent = people.length + ' here, count ' + state.count))
   import.meta.hot?.accept()`
@@ -58,7 +58,7 @@ async function framesOf(page: Page, text: string): Promise<readonly Frame[]> {
   return page.mainFrame().childFrames()
 }
 
-test('under vite, the players page holds separate persons, each command is logged once, and a saved file replaces the rules in every frame', async () => {
+test('O17: under vite, the players page holds separate persons, each command is logged once, and a saved file replaces the rules in every frame', async () => {
   const { config, printed, save } = await project()
   const server = await (await createServer({ ...config, server: { port: 0 } })).listen()
   onTestFinished(() => server.close())
