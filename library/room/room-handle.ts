@@ -126,7 +126,7 @@ export class RoomHandle {
   }
 
   #run(name: string, given: readonly unknown[]): Promise<unknown> {
-    const answer = new Promise((resolve, reject) => {
+    const answer: Promise<unknown> = new Promise<RoomAnswer>((resolve, reject) => {
       if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
       const { me, rules, client, submit } = this.#options
       const bytes = prepareCall(rules, name, given, me, client.replica.lastApplied > 0 ? this.#view().optimistic : null)
@@ -137,9 +137,13 @@ export class RoomHandle {
       }
       this.#pending.add(abandon)
       void submit(bytes)
-        .then((agreed) => (agreed[0] === 1 ? reject(errorOf(agreed)) : resolve(agreed[1])), reject)
+        .then(resolve, reject)
         .then(() => this.#pending.delete(abandon))
       this.changed()
+    }).then((agreed) => {
+      // An error that is created in the awaited promise's own handler gets the caller's async stack.
+      if (agreed[0] === 1) throw errorOf(agreed)
+      return agreed[1]
     })
     return answer
   }

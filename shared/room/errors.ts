@@ -1,14 +1,14 @@
 /** Converts what a command throws into a refusal that can be logged, and a refusal back into an error for the caller (O2). */
 import { pack } from '../wire/msgpack.ts'
 import { isBranch, plain, type Branch } from './draft.ts'
-import type { Refusal } from './payload.ts'
+import type { RefusedAnswer } from './payload.ts'
 
 const MESSAGE_LENGTH = 1_000
 /** The size limit of all fields of one error, packed. */
 const FIELDS_BYTES = 4_096
 
 /** Never throws, whatever `thrown` is. Keeps `name`, `cause` and each enumerable field that is plain data and fits. */
-export function refusalOf(thrown: unknown): Refusal {
+export function refusalOf(thrown: unknown): RefusedAnswer {
   let fields: Branch = {}
   const keys = isBranch(thrown) ? attempt(() => ['name', 'code', ...Object.keys(thrown), 'cause']) : []
   for (const key of keys ?? []) {
@@ -19,7 +19,7 @@ export function refusalOf(thrown: unknown): Refusal {
   return Object.keys(fields).length === 0 ? [1, message] : [1, message, fields]
 }
 
-export function errorOf([, message, fields = {}]: Refusal): Error {
+export function errorOf([, message, fields = {}]: RefusedAnswer): Error {
   return Object.assign(new Error(message), Object.fromEntries(Object.entries(fields).filter(([key]) => isField(key))))
 }
 

@@ -7,9 +7,9 @@ import type { Patch } from './patch.ts'
 const VERSION = 1
 
 /** `[0]` or `[0, value]`: what a command returned. Otherwise why it was refused. */
-export type RoomAnswer = readonly [0] | readonly [0, unknown] | Refusal
+export type RoomAnswer = readonly [0] | readonly [0, unknown] | RefusedAnswer
 /** `fields` are those of the error. They are not part of the session table, because older builds would compute another checksum. */
-export type Refusal = readonly [1, message: string, fields?: Branch]
+export type RefusedAnswer = readonly [1, message: string, fields?: Branch]
 
 export interface RoomCall {
   /** Empty for the room's internal commands. */

@@ -94,6 +94,22 @@ test.each(['typescript', '@typescript/native'])('the compiler of %s accepts room
   await expect(run(process.execPath, [compiler, ...options], { cwd: folder })).resolves.toMatchObject({ stdout: '' })
 })
 
+test('flotilla/test runs a timer in plain Node, and its types reject a wrong argument', async () => {
+  const lines = [
+    "import { testRoom } from 'flotilla/test'",
+    'const room = testRoom({ start: { n: 0 }, commands: { add: (state) => ++state.n }, timers: { add: ({ n }) => n * 10 + 10 } }, { now: 0 })',
+    'room.advance(35)',
+    "console.log(room.as('ada').add().toFixed(1))",
+  ]
+  writeFileSync(join(folder, 'tested.mjs'), lines.join('\n'))
+  expect((await run(process.execPath, ['tested.mjs'], { cwd: folder })).stdout).toBe('4.0\n')
+  writeFileSync(join(folder, 'tested.mts'), [...lines, "room.as('ada').add(1)"].join('\n'))
+  const options = ['--noEmit', '--strict', '--skipLibCheck', '--target', 'es2023', '--module', 'nodenext', 'tested.mts']
+  const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
+  const { stdout } = await run(process.execPath, [compiler, ...options], { cwd: folder }).catch((error: { stdout: string }) => error)
+  expect(stdout.match(/^\S+: error/gm)).toEqual([expect.stringContaining('tested.mts(5,')])
+})
+
 test('the flotilla command prints its version through npx, and its help', async () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
   const npx = await run('npx', ['--offline', '--no', '--', 'flotilla', '--version'], { cwd: folder, shell })

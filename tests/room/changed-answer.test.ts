@@ -3,6 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { openRoomIn, type RoomClient, type RoomEnvironment } from '../../library/room/open.ts'
 import type { UntypedRoomOptions } from '../../library/room/options.ts'
 import type { ChangedAnswer, Room } from '../../library/room/types.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { Rooms } from './rooms.ts'
 
@@ -44,7 +45,10 @@ async function openMember(rooms: Rooms, browser: Machine, name: string): Promise
   const reports: Member['reports'] = []
   const onChangedAnswer = (change: ChangedAnswer<typeof commands>): void => void reports.push([change, room.state.seats])
   const options = { start, commands, onChangedAnswer } as unknown as UntypedRoomOptions
-  const opening = openRoomIn({ ports, notes: new Map(), server: '', secret: name, linkTo: () => '', open }, options)
+  const opening = openRoomIn(
+    { ports, notes: new Map(), server: '', secret: createSecret(new Uint8Array(16)), linkTo: () => '', open },
+    options,
+  )
   const room = (await settle(rooms, opening)) as unknown as Member['room']
   return { room, client: client!, reports }
 }
