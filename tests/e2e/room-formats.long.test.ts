@@ -1,0 +1,71 @@
+/** Rooms with the real `room.js` of release 17beb1e, which only knows room format 1. */
+import { afterAll, expect, test } from 'vitest'
+import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RoomEnvironment, until, type RoomTab } from '../support/room-tab.ts'
+
+const released = unpackReleasedPrograms()
+const rooms = new RoomEnvironment()
+afterAll(async () => {
+  await rooms.close()
+  released.remove()
+})
+
+const todosApp = (length: number, more = ''): string => `{
+  ${more}
+  start: { count: 0, todos: Array.from({ length: ${length} }, (_, id) => ({ id, text: 'x'.repeat(60) })) },
+  commands: {
+    count: (state) => ++state.count,
+    editAndPush(state) { state.todos[0].text = 'edited'; state.todos.push({ id: state.todos.length, text: 'new' }) },
+    removeTwo(state) { state.todos = state.todos.filter(({ id }) => id !== 5 && id !== 900) },
+    sort(state) { state.todos.sort((a, b) => ((a.id * 37) % 1009) - ((b.id * 37) % 1009)) },
+  },
+}`
+
+async function open(machine: string, age: 'released' | 'current', link: string, app: string): Promise<RoomTab> {
+  const { context } = await rooms.machine(machine)
+  await context.unrouteAll()
+  if (age === 'released') await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  return rooms.open(machine, machine, link, app)
+}
+
+const stateOf = async (tab: RoomTab): Promise<string> => JSON.stringify((await tab.view()).state)
+const asksForReload = async (tab: RoomTab): Promise<boolean> => (await tab.view()).waiting?.for === 'reload'
+
+test('O11: a released member applies small array patches, and asks for a reload once a sort needs format 2', async () => {
+  const app = todosApp(1_000)
+  const leader = await open('ada', 'current', '', app)
+  const { link } = await leader.view()
+  const old = await open('ben', 'released', link, app)
+  expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([undefined, undefined, 1])
+  const before = await stateOf(old)
+  await until('both have the same state', async () => (await stateOf(leader)) === before)
+  expect([(await old.view()).waiting, (await leader.view()).waiting]).toEqual([null, null])
+
+  expect([await leader.do('sort'), await leader.do('count')]).toEqual([undefined, 2])
+  await until('the released member asks for a reload', () => asksForReload(old))
+  expect(await stateOf(old)).toBe(before)
+  const late = await open('cy', 'released', link, app)
+  await until('the released newcomer asks for a reload', () => asksForReload(late))
+
+  await old.page.close()
+  const reloaded = await open('ben', 'current', link, app)
+  expect(await reloaded.do('count')).toBe(3)
+  await until('both have the sorted state', async () => (await stateOf(reloaded)) === (await stateOf(leader)))
+  for (const tab of [leader, reloaded, late]) await tab.page.close()
+})
+
+test('O12: a room that a large upgrade blocked in the released build recovers in the current one', async () => {
+  const second = todosApp(20_000, `version: 2, upgrade(state) { for (const todo of state.todos) todo.note = 'y'.repeat(150) },`)
+  const first = await open('ada', 'released', '', todosApp(20_000))
+  const { link } = await first.view()
+  await first.page.close()
+  const blocked = await open('ada', 'released', link, second)
+  expect(await blocked.do('count')).toContain('Change less at once')
+  await blocked.page.close()
+
+  const tabs = [await open('ada', 'current', link, second)]
+  for (const name of ['ben', 'cy']) tabs.push(await open(name, 'current', link, second))
+  for (const [k, tab] of tabs.entries()) expect(await tab.do('count')).toBe(k + 1)
+  expect((await stateOf(tabs[2]!)).split('y'.repeat(150))).toHaveLength(20_001)
+  for (const tab of tabs) await tab.page.close()
+})
