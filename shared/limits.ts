@@ -56,6 +56,8 @@ export const LIMITS = {
   roomChangeBytes: 1024 * 1024,
   /** The size of the patch of a room's upgrade. A snapshot may have to hold its parts beside the old state. */
   roomUpgradeBytes: 24 * 1024 * 1024,
+  /** How many accesses to a room's state an upgrade may make. */
+  roomUpgradeReads: 50_000_000,
   /** The size of a user's presence data in a room, as JSON. It is sent in HELLO. */
   roomShows: 1_024,
   /** The length of a saved recording, in UTF-16 units. */

@@ -6,6 +6,7 @@ import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
 import { RoomClock } from './room-clock.ts'
 import { handledIn, nextTask, type ScheduleRules, type Task } from './schedule.ts'
+import { LIMITS } from '../limits.ts'
 
 export interface Context {
   /** The id of the person who submitted the command. */
@@ -75,6 +76,6 @@ export class CommandRunner {
   upgraded([state, , version]: RoomValue): unknown {
     const { upgrade, version: own } = this.#rules
     if (upgrade === undefined || version === 0 || version >= own) return state
-    return edit(state, (draft) => upgrade(draft as never, version)).state
+    return edit(state, (draft) => upgrade(draft as never, version), LIMITS.roomUpgradeReads).state
   }
 }

@@ -5,25 +5,21 @@
 import type { AppliedEntry, Completion, LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
-import { LIMITS } from '../limits.ts'
 import { isPart } from '../raft/proposal.ts'
 import type { Entry } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import { formatOf, joinLevels, withFormat } from '../replica/levels.ts'
-import { pack } from '../wire/msgpack.ts'
 import { packState } from '../wire/snapshot.ts'
 import { CommandRunner, type Rules } from './command-runner.ts'
-import { isFrozenWithin, TOO_DEEP } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import type { CommandHistory } from './history.ts'
-import { splitIntoParts } from './parts.ts'
-import { LOST, PatchMachine, valueAfter, type RoomPosition, type RoomValue } from './patch-machine.ts'
-import { compare, fits, largestPath } from './patch.ts'
-import { packCall, packCompleted, readCall, type RoomAnswer, type RoomCall } from './payload.ts'
+import { encodeOutcome } from './outcome.ts'
+import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
+import { readCall, type RoomAnswer, type RoomCall } from './payload.ts'
 import { isDueCommand, withoutMovedTimers, type Task } from './schedule.ts'
-import { Upgrade, type UpgradeChange } from './upgrade.ts'
+import { noUpgrade, Upgrade, type UpgradeChange } from './upgrade.ts'
 
-export { call, type Rules } from './command-runner.ts'
+export type { Rules } from './command-runner.ts'
 
 /** Version 1 maps to level 3, from which the host stays connected to tabs of other clusters, as it does for lists. */
 const levelOf = (version: number): number => 2 + version
@@ -113,7 +109,9 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   }
 
   #upgradeOf(kept: RoomValue): Upgrade {
-    if (this.#upgrade?.of !== kept) this.#upgrade = new Upgrade(kept, this.#runner, this.#rules.version)
+    // Hot reload may replace the app's `upgrade`.
+    if (this.#upgrade?.of !== kept || this.#upgrade.source !== this.#rules.upgrade)
+      this.#upgrade = new Upgrade(kept, this.#runner, this.#rules)
     return this.#upgrade
   }
 
@@ -136,41 +134,11 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     }
   }
 
-  /** Logs the upgrade of `kept`, and the command's change from there to `next`. Throws if that change is too deep or too large. */
-  #toEntries(
-    kept: RoomValue,
-    upgrade: UpgradeChange,
-    given: RoomCall,
-    next: RoomValue,
-    answer: RoomAnswer,
-    canMove = this.#format > 1,
-  ): RoomCompletion {
-    const patch = compare(upgrade.value, next, canMove)
-    if (!patch.every(fits) || !isFrozenWithin(answer, LIMITS.roomDepth + 1)) throw new Error(`The state ${TOO_DEEP}`)
-    const completed = packCompleted({ ...given, patch, answer })
-    if (completed.length > LIMITS.roomChangeBytes) {
-      if (canMove)
-        throw new Error(tooLargeMessage(completed.length, pack(answer).length > completed.length / 2 ? 'its answer' : largestPath(patch)))
-      return this.#toEntries(kept, upgrade, given, next, answer, true)
-    }
-    const [submitted, isSmallUpgrade] = [packCall(given), upgrade.bytes.length < LIMITS.entryBytes]
-    // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command
-    // without its argument.
-    if (answer[0] === 1 && completed.length > LIMITS.entryBytes && (given.name !== '' || given.argument !== null || given.by !== ''))
-      return this.#toEntries(kept, upgrade, { name: '', argument: null, by: '', version: 1 }, next, answer)
-    if (submitted.length > LIMITS.entryBytes) throw new Error('The argument is too large.')
-    const whole =
-      upgrade.patch.length === 0 ? completed : isSmallUpgrade && packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer })
-    const isWhole = whole !== false && whole.length <= LIMITS.entryBytes
-    if (this.#format === 1 && (canMove || !isWhole || next[3] !== null)) return withFormat(this.level, 2)
-    const [bytes, value] = [isWhole ? whole : submitted, valueAfter(upgrade.value, patch, 2)]
+  #toEntries(kept: RoomValue, upgrade: UpgradeChange, given: RoomCall, next: RoomValue, answer: RoomAnswer): RoomCompletion {
+    const encoded = encodeOutcome({ upgrade, given, next, answer }, this.#format)
+    if (encoded === null) return withFormat(this.level, 2)
+    const { bytes, parts, completed, value } = encoded
     this.#machine.expect(bytes, completed, kept, value)
-    return { state: { value, parts: [] }, bytes, parts: isWhole ? [] : splitIntoParts({ upgrade: upgrade.bytes, completed }) }
+    return { state: { value, parts: [] }, bytes, parts }
   }
 }
-
-const EMPTY_PATCH = pack([])
-const noUpgrade = (value: RoomValue): UpgradeChange => ({ value, patch: [], bytes: EMPTY_PATCH })
-
-const tooLargeMessage = (bytes: number, largest: string): string =>
-  `This command changes and returns ${Math.ceil(bytes / 1024)} KB, and there is room for ${LIMITS.roomChangeBytes / 1024}. Most of it is in ${largest}.`

@@ -1,7 +1,7 @@
 /** The upgrade of one replicated value to this app version (O4). */
 import { LIMITS } from '../limits.ts'
 import { pack } from '../wire/msgpack.ts'
-import type { CommandRunner } from './command-runner.ts'
+import type { CommandRunner, Rules } from './command-runner.ts'
 import { TOO_DEEP } from './draft.ts'
 import { refusalOf } from './errors.ts'
 import { valueAfter, type RoomValue } from './patch-machine.ts'
@@ -15,18 +15,24 @@ export interface UpgradeChange {
   readonly bytes: Uint8Array
 }
 
+const EMPTY_PATCH = pack([])
+
+export const noUpgrade = (value: RoomValue): UpgradeChange => ({ value, patch: [], bytes: EMPTY_PATCH })
+
 /**
  * Computes each result once. A large upgrade takes longer than an election timeout, so without the cache every leader would be deposed
  * before it had logged the upgrade.
  */
 export class Upgrade {
   readonly of: RoomValue
+  readonly source: Rules['upgrade']
   /** The upgraded state, or the old one if the app's `upgrade` threw. */
   readonly state: unknown
   readonly #version: number
   #change: UpgradeChange | Error | undefined
 
-  constructor(of: RoomValue, runner: CommandRunner, version: number) {
+  constructor(of: RoomValue, runner: CommandRunner, { version, upgrade }: Rules) {
+    this.source = upgrade
     this.of = of
     this.#version = version
     try {

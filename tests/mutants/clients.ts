@@ -162,11 +162,7 @@ const GATES: readonly Mutant[] = [
     'ours',
     core('commands.slice(0, end)', 'commands.slice(0, Math.max(end, Infinity))', 'accept'),
   ),
-  mutant(
-    'committed entries count as uncommitted',
-    'etcd a370b6f',
-    core('(node.log.lastIndex - node.commitIndex)', 'node.log.lastIndex', 'accept'),
-  ),
+  mutant('committed entries count as uncommitted', 'etcd a370b6f', core('(log.lastIndex - commitIndex)', 'log.lastIndex', 'capacityOf')),
   mutant(
     'without a known leader, a client gets no answer',
     'ours',

@@ -145,6 +145,8 @@ test.each([0, 1])('O5 O11: a large command of a split room survives the reunion,
   await rooms.submitAndWait(small, 'add')
   expect(formatsOf(large, small)).toEqual([2, 1])
   alone.host.options.transport.heal()
-  await rooms.until(() => tabs.every(({ replica }) => replica.lastApplied > 0 && notesOf(replica)[0] !== undefined && (replica.agreed as List).n === 1))
+  await rooms.until(() =>
+    tabs.every(({ replica }) => replica.lastApplied > 0 && notesOf(replica)[0] !== undefined && (replica.agreed as List).n === 1),
+  )
   expect(formatsOf(...tabs)).toEqual([2, 2, 2])
 })

@@ -116,7 +116,13 @@ export async function runFormatSeed(seed: number): Promise<FormatRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: null })
   const [profile, prng] = [profileOf(seed), simulation.prng('people')]
   // Each message holds one part, so that followers receive a command bit by bit.
-  const settings = { ...profile.settings, appendBytes: 17_000, appendsInFlight: 1, chunkBytes: 50_000, uncommittedMax: prng.pick([3, 1_000]) }
+  const settings = {
+    ...profile.settings,
+    appendBytes: 17_000,
+    appendsInFlight: 1,
+    chunkBytes: 50_000,
+    uncommittedMax: prng.pick([3, 1_000]),
+  }
   const browsers = new TodoBrowsers(simulation, { ...profile, settings, restAfter: Infinity })
   const runPhase = async (names: readonly string[]): Promise<void> => {
     browsers.commandNames = names
@@ -155,7 +161,13 @@ async function checkFinalState(browsers: TodoBrowsers): Promise<void> {
     await simulation.run(simulation.now + 100)
   }
   if (simulation.violation !== null) return
-  if (!isDone()) return simulation.fail('all reach the upgraded state', clients().map((client) => client?.replica.lastApplied).join())
+  if (!isDone())
+    return simulation.fail(
+      'all reach the upgraded state',
+      clients()
+        .map((client) => client?.replica.lastApplied)
+        .join(),
+    )
   for (const client of clients()) {
     const lost = [...browsers.answered].filter((id) => (client!.replica.agreed as Todos).runs[id] === undefined)
     if (lost.length > 0) simulation.fail('no answered command is lost', lost.join())
