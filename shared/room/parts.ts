@@ -6,13 +6,13 @@ const VERSION = 2
 /** Leaves space in an entry for the version, the index and their framing. */
 const PART_BYTES = LIMITS.entryBytes - 16
 
-export interface Joined {
+export interface PartsContent {
   /** The packed patch of the upgrade, which applies before that of the command. */
   readonly upgrade: Uint8Array
   readonly completed: Uint8Array
 }
 
-export function splitIntoParts({ upgrade, completed }: Joined): readonly Uint8Array[] {
+export function splitIntoParts({ upgrade, completed }: PartsContent): readonly Uint8Array[] {
   const all = pack([upgrade, completed])
   return Array.from({ length: Math.ceil(all.length / PART_BYTES) }, (_, index) =>
     pack([VERSION, index, all.subarray(index * PART_BYTES, (index + 1) * PART_BYTES)]),
@@ -27,7 +27,7 @@ export function withPart(parts: readonly Uint8Array[], bytes: Uint8Array): reado
 }
 
 /** Null if the parts are incomplete. */
-export function joinParts(parts: readonly Uint8Array[]): Joined | null {
+export function joinParts(parts: readonly Uint8Array[]): PartsContent | null {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0))
   let at = 0
   for (const part of parts) {

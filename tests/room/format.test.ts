@@ -13,14 +13,14 @@ import { Rooms, type RoomTab } from './rooms.ts'
 
 interface List {
   n: number
-  readonly todos: { readonly id: number; note?: string }[]
+  todos: { readonly id: number; note?: string }[]
 }
 
 const listOf = (length: number): List => ({ n: 0, todos: Array.from({ length }, (_, id) => ({ id })) })
 const commands = {
   add: (state: List) => ++state.n,
   mark: (state: List, note: string) => state.todos.forEach((todo) => (todo.note = note)),
-  reverse: (state: List) => void state.todos.reverse(),
+  reverse: (state: List) => void (state.todos = state.todos.toReversed()),
 }
 const upgrade = (state: List): void => commands.mark(state, 'upgraded'.repeat(10))
 const notesOf = ({ completing }: RoomReplica): readonly unknown[] => [
@@ -98,7 +98,11 @@ test('O12: an upgrade may exceed the limit of a command, and a leader runs it on
   let runs = 0
   const note = 'x'.repeat(2_000)
   const old = replicaOf()
-  const leader = replicaOf({ version: 2, upgrade: (state: List) => void (runs++, commands.mark(state, note)) }, old)
+  const counted = (state: List): void => {
+    runs++
+    commands.mark(state, note)
+  }
+  const leader = replicaOf({ version: 2, upgrade: counted }, old)
   const follower = replicaOf({ version: 2 }, old)
   const { entries, answer } = run(leader, 'add')
   append(follower, ...entries)
