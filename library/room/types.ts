@@ -18,7 +18,10 @@ export interface CommandContext {
 export type Command<State> = (state: State, argument: any, context: CommandContext) => unknown
 
 /** Returns when a command is due, in ms since 1970 on the room's clock, or null if it is not. It must depend only on `state`. */
-export type Timer<State> = (state: Frozen<State>) => number | null | undefined
+export type Timer<State> = {
+  // As a method, it also accepts a function whose parameter has the mutable type, as commands have.
+  timer(state: Frozen<State>): number | null | undefined
+}['timer']
 
 /** The options that describe an app, as opposed to one member of a room. */
 export interface RoomDefinition<

@@ -5,26 +5,11 @@ import { refusalOf } from './errors.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
 import { RoomClock } from './room-clock.ts'
-import { handledIn, nextTask, type ScheduleRules, type Task } from './schedule.ts'
+import type { Context, Rules } from './rules.ts'
+import { handledIn, nextTask, type ScheduledTask } from './schedule.ts'
 import { LIMITS } from '../limits.ts'
 
-export interface Context {
-  /** The id of the person who submitted the command. */
-  readonly by: string
-  /** In ms since 1970. Never decreases, even across leader changes. */
-  readonly now: number
-}
-
-/** The commands and the migration of one version of an app. */
-export interface Rules extends ScheduleRules {
-  readonly version: number
-  readonly commands: Readonly<Record<string, (state: never, argument: never, context: Context) => unknown>>
-  /** Migrates the state of an older version, in place. */
-  readonly upgrade?: ((state: never, from: number) => void) | undefined
-  readonly wall: () => Millis
-  /** Shared by all replicas of a member. Without it, each has its own, which starts at `wall`. */
-  readonly clock?: RoomClock | undefined
-}
+export type { Context, Rules }
 
 /** Commands may call each other: `this.take(state, seat, context)`. */
 export function call({ commands }: Rules, name: string, state: unknown, argument: unknown, context: Context): unknown {
@@ -62,13 +47,13 @@ export class CommandRunner {
   }
 
   /** The timer or `onPeople` that is due now, if any. */
-  dueTask(value: RoomValue): Task | null {
+  dueTask(value: RoomValue): ScheduledTask | null {
     const task = nextTask(this.#rules, value[0], handledIn(value))
     return task !== null && task.at <= this.#clock.now(value[1]) ? task : null
   }
 
   /** Rethrows the task's exception. The time always counts as read, so that no later command sees a time before the timer's. */
-  runTask(state: unknown, { name, run }: Task, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
+  runTask(state: unknown, { name, run }: ScheduledTask, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
     const now = this.#clock.now(told)
     return { state: edit(state, (draft) => run(draft, { by: '', now })).state, answer: [0, name], told: now }
   }

@@ -4,7 +4,8 @@ import type { Millis } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { isFrozenWithin } from './draft.ts'
 import { connectedPeople, parsePresence } from './people.ts'
-import { idInKey, personKey, type ListedPerson, type Person } from './schedule.ts'
+import type { ListedPerson, Person } from './rules.ts'
+import { idInKey, personKey } from './schedule.ts'
 
 /** How long a person may be disconnected before they count as gone. A reload takes less. */
 export const GRACE: Millis = 5_000

@@ -16,7 +16,7 @@ import type { CommandHistory } from './history.ts'
 import { encodeOutcome } from './outcome.ts'
 import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
 import { readCall, type RoomAnswer, type RoomCall } from './payload.ts'
-import { isDueCommand, withoutMovedTimers, type Task } from './schedule.ts'
+import { isDueCommand, withoutMovedTimers, type ScheduledTask } from './schedule.ts'
 import { noUpgrade, Upgrade, type UpgradeChange } from './upgrade.ts'
 
 export type { Rules } from './command-runner.ts'
@@ -117,7 +117,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
 
   #complete(kept: RoomValue, bytes: Uint8Array): RoomCompletion {
     const given = readCall(bytes) ?? { name: '', argument: null, by: '', version: 1 }
-    let task: Task | null = null
+    let task: ScheduledTask | null = null
     try {
       const upgrade = kept[2] === this.#rules.version ? noUpgrade(kept) : this.#upgradeOf(kept).change
       if (isDueCommand(given)) task = this.#runner.dueTask(upgrade.value)

@@ -5,28 +5,9 @@
 import type { Millis } from '../host/ports.ts'
 import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
-import type { Context, Rules } from './command-runner.ts'
 import type { RoomValue } from './patch-machine.ts'
 import { packCall, type RoomCall } from './payload.ts'
-
-/** A person's presence and id. */
-export type Person = Readonly<Record<string, unknown>> & { readonly id: string }
-
-export interface ListedPerson {
-  /** From `personKey`. */
-  readonly key: string
-  readonly person: Person
-}
-
-export interface ScheduleRules {
-  /** For a command's name, the time at which the room runs it. */
-  readonly timers?: Readonly<Record<string, (state: never) => unknown>> | undefined
-  readonly onPeople?: ((state: never, people: never, context: Context) => unknown) | undefined
-  /** The people for `onPeople`, given the keys of those that it got last. Null if it should not run now. */
-  readonly people?: ((handled: readonly string[]) => readonly ListedPerson[] | null) | undefined
-  /** Gets the errors that have no caller. */
-  readonly report?: ((message: string) => void) | undefined
-}
+import type { Context, Person, Rules } from './rules.ts'
 
 /** What the room has already run. It is replicated beside the app's state. */
 export type Handled = {
@@ -36,7 +17,7 @@ export type Handled = {
   readonly people?: readonly string[]
 }
 
-export interface Task {
+export interface ScheduledTask {
   /** The name of a command, or 'onPeople'. */
   readonly name: string
   /** -Infinity for `onPeople`. */
@@ -57,20 +38,20 @@ export const isDueCommand = ({ name, argument }: RoomCall): boolean => name === 
 export const handledIn = (value: RoomValue): Handled => value[3] ?? {}
 
 /** `onPeople` if the people have changed, or else the earliest timer that has not fired. Its time may be in the future. */
-export function nextTask(rules: Rules, state: unknown, handled: Handled): Task | null {
+export function nextTask(rules: Rules, state: unknown, handled: Handled): ScheduledTask | null {
   const { commands, timers, onPeople } = rules
   const before = handled.people ?? []
   const listed = onPeople && rules.people?.(before)
   if (listed && (listed.length !== before.length || listed.some(({ key }) => !before.includes(key)))) {
     const [people, keys] = [listed.map(({ person }) => person), listed.map(({ key }) => key)]
-    const run: Task['run'] = (draft, context) => onPeople(draft as never, people as never, context)
+    const run: ScheduledTask['run'] = (draft, context) => onPeople(draft as never, people as never, context)
     return { name: 'onPeople', at: -Infinity, handled: { ...handled, people: keys }, run }
   }
-  let next: Task | null = null
+  let next: ScheduledTask | null = null
   for (const name of Object.keys(timers ?? {})) {
     const at = timeOf(rules, name, state)
     if (at >= (next?.at ?? Infinity) || at === handled.timers?.[name]) continue
-    const run: Task['run'] = (draft, context) => commands[name]!(draft as never, undefined as never, context)
+    const run: ScheduledTask['run'] = (draft, context) => commands[name]!(draft as never, undefined as never, context)
     next = { name, at, handled: { ...handled, timers: { ...handled.timers, [name]: at } }, run }
   }
   return next
@@ -98,7 +79,7 @@ function timeOf({ timers, report }: Rules, name: string, state: unknown): Millis
     const time = timers![name]!(state as never) ?? false
     // Adding 0 turns -0 into 0, because the wire format has only one zero.
     if (Number.isFinite(time)) return (time as Millis) + 0
-    if (time !== false && time !== Infinity) report?.(`The timer ${name} returned ${String(time)}. Return a time in ms, or null.`)
+    if (time !== false && time !== Infinity) report?.(`The timer ${name} must return a finite number of ms, or null.`)
   } catch (error) {
     report?.(`The timer ${name} failed: ${String(error)}`)
   }

@@ -2,11 +2,11 @@
 import type { HostContext } from '../host/host-context.ts'
 import type { Millis, TabId } from '../host/ports.ts'
 import { ClockSync } from './clock-sync.ts'
-import type { Rules } from './command-runner.ts'
 import { PeopleTracker } from './people-tracker.ts'
 import type { RoomClock } from './room-clock.ts'
 import type { RoomReplica } from './room-replica.ts'
-import { dueCommand, handledIn, nextTask, type ListedPerson } from './schedule.ts'
+import type { ListedPerson, Rules } from './rules.ts'
+import { dueCommand, handledIn, nextTask } from './schedule.ts'
 
 export interface SchedulerClient {
   readonly host: HostContext

@@ -1,12 +1,13 @@
 /** Timers, `onPeople` and the room's clock. Real nodes on an in-memory network. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { KnownPeople } from '../../library/room/known-people.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
-import type { Context, Rules } from '../../shared/room/command-runner.ts'
+import type { Context, Person, Rules } from '../../shared/room/rules.ts'
 import { GRACE } from '../../shared/room/people-tracker.ts'
 import { RoomClock } from '../../shared/room/room-clock.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packCall } from '../../shared/room/payload.ts'
-import { dueCommand, personKey, type Person } from '../../shared/room/schedule.ts'
+import { dueCommand, personKey } from '../../shared/room/schedule.ts'
 import { Machine } from '../supervisor/machine.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
@@ -139,7 +140,8 @@ async function three(
 ): Promise<{ readonly rooms: Rooms; readonly tabs: RoomTab[]; readonly browsers: Machine[] }> {
   const rooms = await Rooms.begin(START, rules)
   const [browsers, tabs] = [[rooms.first, new Machine(), new Machine()], [] as RoomTab[]]
-  for (const [k, name] of ['ada', 'ben', 'cleo'].entries()) tabs.push(await rooms.tab(browsers[k]!, name, { skew: skews[k]!, me: { name } }))
+  for (const [k, name] of ['ada', 'ben', 'cleo'].entries())
+    tabs.push(await rooms.tab(browsers[k]!, name, { skew: skews[k]!, me: { name } }))
   await rooms.until(() => tabs.every(({ status }) => status.voters.length === 3 && status.leader !== null))
   expect(leads(tabs[0]!)).toBe(true)
   return { rooms, tabs, browsers }
@@ -211,6 +213,15 @@ describe('timers in a room', () => {
     clock.now(0)
     wall += 700
     expect(clock.now(0) - before).toBe(700)
+  })
+
+  test("a browser remembers the offset of a room's clock for a day", () => {
+    const notes = new Map<string, string>()
+    new KnownPeople(notes, 'room').clockOffset = 5 * MINUTES
+    expect(new KnownPeople(notes, 'room').clockOffset).toBe(5 * MINUTES)
+    vi.setSystemTime(Date.now() + 25 * 60 * MINUTES)
+    onTestFinished(() => void vi.useRealTimers())
+    expect(new KnownPeople(notes, 'room').clockOffset).toBe(0)
   })
 })
 
