@@ -15,6 +15,7 @@ import { forgetDurable } from './persistence.ts'
 import { becomeFollower, send, setProgress } from './step-context.ts'
 import type { Leader, StepContext } from './step-context.ts'
 import type { Index, NodeId, Snapshot } from './types.ts'
+import { isPart } from './proposal.ts'
 
 /**
  * An unanswered chunk may be lost or still on a slow link, so after this long the leader asks how much has arrived. On slower connections
@@ -23,6 +24,8 @@ import type { Index, NodeId, Snapshot } from './types.ts'
 const CHUNK_RETRY_MS = 1_000
 /** For members that answer but lag behind, the log keeps up to this many times `logTail` entries. */
 const TAILS_MAX = 4
+/** A tail has at most this many parts, which are full-sized entries. Otherwise a few large commands would make it hundreds of megabytes. */
+const TAIL_PARTS_MAX = 256
 
 /** A snapshot, and the offset from which to send it. */
 type SnapshotPart = Pick<OutgoingSnapshot, 'snapshot' | 'offset'>
@@ -208,5 +211,15 @@ function compactionIndex({ node, moment }: StepContext, index: Index): Index {
       if (isResponsive(node, role, known, moment.now)) needed.push(Math.max(known.matchIndex, known.sending?.snapshot.index ?? 0))
     }
   }
-  return Math.max(Math.min(index - settings.logTail, ...needed), index - TAILS_MAX * settings.logTail)
+  return Math.max(Math.min(tailBase(node, index), ...needed), index - TAILS_MAX * settings.logTail)
+}
+
+/** The index before the tail that ends at `index`. */
+function tailBase({ log, settings }: RaftNode, index: Index): Index {
+  let parts = 0
+  for (let at = index; at > Math.max(index - settings.logTail, log.base.index); at--) {
+    const { body } = log.at(at)!
+    if (body.type === 'command' && isPart(body.command) && ++parts > TAIL_PARTS_MAX) return at
+  }
+  return index - settings.logTail
 }

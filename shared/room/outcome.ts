@@ -44,8 +44,9 @@ export function encodeOutcome(outcome: CommandOutcome, format: number, canMove =
   // A refusal may not fit beside the argument, so drop the argument. Drop the name too, or another cluster would run the command without
   // its argument.
   if (answer[0] === 1 && !fitsEntry(completed) && given !== NAMELESS) return encodeOutcome({ ...outcome, given: NAMELESS }, format)
+  // A move refers to what its own patch removed, so a patch with moves cannot be appended to that of the upgrade.
   const withUpgrade = (): Uint8Array => packCompleted({ ...given, patch: [...upgrade.patch, ...patch], answer })
-  const whole = upgrade.patch.length === 0 ? completed : fitsEntry(upgrade.bytes) ? withUpgrade() : null
+  const whole = upgrade.patch.length === 0 ? completed : !canMove && fitsEntry(upgrade.bytes) ? withUpgrade() : null
   const isWhole = whole !== null && fitsEntry(whole)
   const bytes = isWhole ? whole : packCall(given)
   // Another encoder may have packed the argument more tightly.

@@ -33,7 +33,7 @@ const TAKING: readonly Mutant[] = [
     'ours',
     saves('compaction === null ? differs : log.base.index + 1', 'differs', 'issueSave'),
   ),
-  mutant('no tail is kept beside a snapshot', 'ours', snapshot('index - settings.logTail, ...needed', 'index', 'compactionIndex')),
+  mutant('no tail is kept beside a snapshot', 'ours', snapshot('tailBase(node, index), ...needed', 'index', 'compactionIndex')),
 ]
 
 const SENDING: readonly Mutant[] = [

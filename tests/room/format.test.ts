@@ -154,3 +154,25 @@ test.each([0, 1])('O5 O11: a large command of a split room survives the reunion,
   )
   expect(formatsOf(...tabs)).toEqual([2, 2, 2])
 })
+
+test('O12: the log of a room does not keep the parts of many large commands', async () => {
+  const rooms = await Rooms.begin(listOf(100), { commands })
+  const tab = await rooms.tab(rooms.first, 'ada')
+  for (const letter of 'abcdefghijkl') await rooms.submitAndWait(tab, 'mark', letter.repeat(10_000))
+  const { log } = tab.host.main!
+  expect(log.lastIndex).toBeGreaterThan(700)
+  expect(log.lastIndex - log.base.index).toBeLessThan(400)
+})
+
+test('O12: a follower gets the same state if a small upgrade comes with a command that moves values', () => {
+  const old = replicaOf()
+  run(old, 'mark', 'x'.repeat(50))
+  const archive = (state: List & { archive?: unknown }): void => {
+    state.archive = { todos: state.todos }
+    state.todos = []
+  }
+  const leader = replicaOf({ version: 2, commands: { archive }, upgrade: (state: List) => void (state.n = 5) }, old)
+  const follower = replicaOf({ version: 2 }, old)
+  append(follower, ...run(leader, 'archive').entries)
+  expect(follower.agreed).toEqual(leader.agreed)
+})
