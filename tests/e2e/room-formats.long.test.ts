@@ -69,3 +69,10 @@ test('O12: a room that a large upgrade blocked in the released build recovers in
   expect((await stateOf(tabs[2]!)).split('y'.repeat(150))).toHaveLength(20_001)
   for (const tab of tabs) await tab.page.close()
 })
+
+test('O11: a released leader hands over to an app with timers of the same version, and asks for a reload', async () => {
+  const old = await open('ada', 'released', '', todosApp(1))
+  const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
+  await until('the timer has fired', async () => (await timed.view()).state.count === 1)
+  expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([true, false, 0])
+})
