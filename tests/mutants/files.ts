@@ -15,7 +15,6 @@ export const FILES = {
   electionStats: 'shared/host/election-stats.ts',
   farewellFrames: 'shared/host/farewell-frames.ts',
   roomParts: 'shared/room/parts.ts',
-  patchMachine: 'shared/room/patch-machine.ts',
   admission: 'shared/host/admission.ts',
   host: 'shared/host/host.ts',
   hostedNodes: 'shared/host/hosted-nodes.ts',
