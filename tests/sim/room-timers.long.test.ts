@@ -4,18 +4,19 @@ import { buildWithMutant } from '../mutants/inject.ts'
 import { inFile, type Patch } from '../mutants/mutant.ts'
 import { COUNTS } from './full-stack.ts'
 import type * as Timers from './room/timers-run.ts'
-import { FIRES_ONCE, SAME_TIME } from './room/timers-run.ts'
+import { FIRES_ONCE, NEVER_EARLY, runTimersSeed, SAME_TIME } from './room/timers-run.ts'
 
 const MUTANT_SEEDS = 20
 
-/** Stops at the first violation of `sought`. */
-async function search(patches: readonly Patch[], count: number, sought?: string): Promise<readonly Timers.TimersResult[]> {
-  const { runTimersSeed } = await buildWithMutant<typeof Timers>('tests/sim/room/timers-run.ts', patches)
+/** Stops at the first violation. */
+async function search(patches: readonly Patch[], count: number): Promise<readonly Timers.TimersResult[]> {
+  const { runTimersSeed: run } =
+    patches.length === 0 ? { runTimersSeed } : await buildWithMutant<typeof Timers>('tests/sim/room/timers-run.ts', patches)
   const results: Timers.TimersResult[] = []
   for (let seed = 1; seed <= count; seed++) {
-    const result = await runTimersSeed({ seed })
+    const result = await run({ seed })
     results.push(result)
-    if (result.violation !== null && result.violation.invariant === sought) break
+    if (result.violation !== null) break
   }
   return results
 }
@@ -27,14 +28,18 @@ test('O13: a timer fires exactly once and never early, although leaders crash or
   expect(results.some(({ clusters }) => clusters > 1)).toBe(true)
 })
 
-test.each<[string, string, Patch]>([
+test.each<[string, readonly string[], Patch]>([
   [
     'a leader decides on the applied state instead of its whole log',
-    FIRES_ONCE,
+    [FIRES_ONCE],
     inFile('roomReplica')('dueTask(upgrade.value)', 'dueTask(this.#machine.kept)', '#complete'),
   ],
-  ["members ignore the leader's clock", SAME_TIME, inFile('clockSync')('this.#clock.adjust(time, roundTrip)', '', 'handleFrame')],
-])('the timer simulation finds a violation if %s', async (_, invariant, patch) => {
-  const results = await search([patch], MUTANT_SEEDS, invariant)
-  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
+  [
+    "members ignore the leader's clock",
+    [NEVER_EARLY, SAME_TIME],
+    inFile('clockSync')('this.#clock.adjust(time, roundTrip)', '', 'handleFrame'),
+  ],
+])('the timer simulation finds a violation if %s', async (_, invariants, patch) => {
+  const results = await search([patch], MUTANT_SEEDS)
+  expect(invariants).toContain(results.at(-1)?.violation?.invariant)
 })

@@ -22,7 +22,7 @@ import { Browsers, FIRST } from '../recovery/browsers.ts'
 import { profileOf } from '../recovery/run.ts'
 
 export const FIRES_ONCE = 'a timer fires at most once for a time, and not after it was cancelled'
-const NEVER_EARLY = 'no timer fires early'
+export const NEVER_EARLY = 'no timer fires early'
 export const SAME_TIME = 'all members read the same time'
 
 export interface TimersResult extends Pick<RunResult, 'seed' | 'violation'> {
