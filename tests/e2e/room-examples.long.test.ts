@@ -20,12 +20,20 @@ afterEach(async () => {
   expect(problems.splice(0)).toEqual([])
 })
 
-/** Serves the built site, with one more page: a buzzer whose countdown outlasts any test. */
+/** Creates a room with the state that version 1 of the buzzer stored. */
+const OLD_BUZZER = `<link rel="icon" href="data:,"><script type="module">
+  import { openRoom } from '../flotilla/room.js'
+  await openRoom({ start: { question: 'What floats?', askedBy: 'ada', ends: 0, first: null, points: { Ben: 2 } }, commands: { ask() {} } })
+  document.title = 'Stored'
+</script>`
+
+/** Serves the built site with two more pages: the old buzzer, and one whose countdown outlasts any test. */
 async function serve(): Promise<Site> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-examples-'))
   cpSync(await builtPage(), dist, { recursive: true })
   const buzzer = readFileSync(join(dist, 'examples/buzzer.html'), 'utf8')
   writeFileSync(join(dist, 'examples/slow-buzzer.html'), buzzer.replace('20_000', '600_000'))
+  writeFileSync(join(dist, 'examples/old-buzzer.html'), OLD_BUZZER)
   const server = await startServer({ port: 0, stun: 0, dist })
   return { url: `http://localhost:${server.port}/`, close: () => server.close().finally(() => rmSync(dist, { recursive: true })) }
 }
@@ -54,9 +62,6 @@ const button = (page: Page, name: string) => page.getByRole('button', { name })
 const goOnButton = (page: Page) => button(page, 'Go on without those who left')
 const reads = (page: Page, text: string) => page.getByRole('status').getByText(text).waitFor()
 const listed = (page: Page, name: string) => page.getByRole('list', { name }).getByRole('listitem').allInnerTexts()
-
-/** A closing leader may be gone before it has handed over. Then the guest has to decide. */
-const goOnWhenAsked = (page: Page) => page.addLocatorHandler(goOnButton(page), (button) => button.click())
 
 async function ask(page: Page, question: string): Promise<void> {
   await page.getByLabel('Question').fill(question)
@@ -132,7 +137,6 @@ test('buzzer example: the countdown ends and the quiz continues after the user w
     .getByRole('timer')
     .getByText(/^\d+ s$/)
     .waitFor()
-  await goOnWhenAsked(ben)
   await ada.close()
   await reads(ben, 'Time is up.')
   await ask(ben, 'What sinks?')
@@ -164,11 +168,18 @@ test('buzzer example: a player is first only after deciding to go on, and one pl
   await expect.poll(statuses, { timeout: 60_000 }).toMatch(agreed)
 })
 
+test('buzzer example: a room stored by version 1 keeps its points', async () => {
+  const page = await open('Ada', `${(await environment.site()).url}examples/old-buzzer.html`)
+  await expect.poll(() => page.title()).toBe('Stored')
+  await page.goto(page.url().replace('old-buzzer', 'buzzer'))
+  await ask(page, 'What sinks?')
+  expect(await listed(page, 'Points')).toEqual(['Ben: 2'])
+})
+
 test("four in a row example: a move counts although the other player's tab closes at the same moment, and the winning line is marked", async () => {
   const [ada, ben] = await openInTwoBrowsers('four.html')
   await button(ada, 'Column 1').click()
   await reads(ben, 'Drop a piece to play yellow.')
-  await goOnWhenAsked(ben)
   // The other tab closes before it can acknowledge the move.
   await Promise.all([button(ben, 'Column 2').click(), ada.close()])
   await reads(ben, 'Waiting for red to move.')

@@ -23,6 +23,8 @@ async function takePractice(browser: Browser, url: string): Promise<void> {
 async function takeSeats(browser: Browser, url: string): Promise<void> {
   const open = async (link: string, name: string) => {
     const page = await (await browser.newContext({ viewport: { width: 1080, height: 720 } })).newPage()
+    // Otherwise the QR code would contain this computer's address.
+    await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: ['https://laptop.local:3443/'] } }))
     await page.goto(link)
     await page.getByLabel('Your name').fill(name)
     return page

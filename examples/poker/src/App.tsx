@@ -18,7 +18,7 @@ export function App() {
         <Hand key={state.round} />
         <form action={ask}>
           <label>
-            Next story <input name="story" required maxLength={200} autoComplete="off" placeholder="Sign in with a passkey" />
+            Next story <input name="story" required maxLength={200} autoComplete="off" placeholder="Export as CSV" />
           </label>
           <button className="primary">Start voting</button>
         </form>
