@@ -3,16 +3,17 @@
  * secret. Uses a library because `crypto.subtle` is unavailable on plain http; only this file imports it.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
-import { managedNonce } from '@noble/ciphers/utils.js'
+import { concatBytes, randomBytes } from '@noble/ciphers/utils.js'
 import type { TabId } from '../host/ports.ts'
 import type { OpenSignaling } from './types.ts'
 import { encodeUtf8 } from './utf8.ts'
 
 /** The first byte of an encrypted message. Older builds send plain JSON signals, which start with `{`. */
 const VERSION = 2
+const NONCE_BYTES = 24
 const NUMBER_BYTES = 4
 /** The overhead per message: version, nonce, sequence number and authentication tag. */
-export const ENCRYPTION_OVERHEAD = 1 + 24 + NUMBER_BYTES + 16
+export const ENCRYPTION_OVERHEAD = 1 + NONCE_BYTES + NUMBER_BYTES + 16
 /** The number of senders whose last sequence number is remembered. Only tabs with the key count, and a closed page sends nothing new. */
 const SENDERS_MAX = 1_000
 
@@ -37,11 +38,8 @@ export class PeerCipher {
     const numbered = new Uint8Array(NUMBER_BYTES + bytes.byteLength)
     new DataView(numbered.buffer).setUint32(0, (this.#sequence += 1))
     numbered.set(bytes, NUMBER_BYTES)
-    const ciphertext = this.#cipher(this.#tab, to).encrypt(numbered)
-    const encrypted = new Uint8Array(1 + ciphertext.byteLength)
-    encrypted[0] = VERSION
-    encrypted.set(ciphertext, 1)
-    return encrypted
+    const nonce = randomBytes(NONCE_BYTES)
+    return concatBytes(Uint8Array.of(VERSION), nonce, this.#cipher(this.#tab, to, nonce).encrypt(numbered))
   }
 
   /** Returns null unless `from` encrypted the message for this tab and no newer one was decrypted before. */
@@ -55,17 +53,17 @@ export class PeerCipher {
     return numbered.subarray(NUMBER_BYTES)
   }
 
-  #tryDecrypt(from: TabId, ciphertext: Uint8Array): Uint8Array | null {
+  #tryDecrypt(from: TabId, message: Uint8Array): Uint8Array | null {
     try {
-      return this.#cipher(from, this.#tab).decrypt(ciphertext)
+      return this.#cipher(from, this.#tab, message.subarray(0, NONCE_BYTES)).decrypt(message.subarray(NONCE_BYTES))
     } catch {
       // Authentication failed: the key or tab ids differ, or the bytes were modified.
       return null
     }
   }
 
-  #cipher(from: TabId, to: TabId): ReturnType<typeof cipher> {
-    return cipher(this.#key, encodeUtf8(`${from} ${to}`))
+  #cipher(from: TabId, to: TabId, nonce: Uint8Array): ReturnType<typeof xchacha20poly1305> {
+    return xchacha20poly1305(this.#key, nonce, encodeUtf8(`${from} ${to}`))
   }
 
   #remember(from: TabId, number: number): void {
@@ -93,6 +91,3 @@ export function withEncryptedSignals(peerCipher: PeerCipher, isProven: (tab: Tab
     return { ...client, signal: (to, bytes) => client.signal(to, isProven(to) ? peerCipher.encrypt(to, bytes) : bytes) }
   }
 }
-
-/** Prepends a random 24-byte nonce to the ciphertext. */
-const cipher = managedNonce(xchacha20poly1305)

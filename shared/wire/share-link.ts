@@ -1,5 +1,8 @@
 /** A list's share link. The edit secret is in the URL fragment, which browsers never send to a server. */
-import { base64urlnopad } from '@scure/base'
+
+// Browsers and Node both have these, but this folder is compiled without the types of either.
+declare function atob(base64: string): string
+declare function btoa(binary: string): string
 
 const SECRET_BYTES = 16
 
@@ -56,17 +59,17 @@ export function parseFragment(fragment: string): ShareLink | null {
 }
 
 export function toBase64url(bytes: Uint8Array): string {
-  return base64urlnopad.encode(bytes)
+  return btoa(String.fromCharCode(...bytes))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '')
 }
 
-const SECRET_CHARACTERS = 22
+/** 16 bytes in base64url. The last character holds two bits, and its other four must be zero. */
+const SECRET = /^[\w-]{21}[AQgw]$/
 
 /** Decodes 16 bytes from their only valid spelling. Null for any other text. */
 export function fromBase64url(text: string): Uint8Array | null {
-  if (text.length !== SECRET_CHARACTERS) return null
-  try {
-    return base64urlnopad.decode(text)
-  } catch {
-    return null
-  }
+  if (!SECRET.test(text)) return null
+  return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0))
 }

@@ -27,7 +27,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/trace': { ours: ['shared/raft'], packages: [] },
   'shared/wire': {
     ours: ['shared/assert.ts', 'shared/raft', 'shared/trace', 'shared/limits.ts'],
-    packages: ['@msgpack/msgpack', '@noble/hashes', '@scure/base'],
+    packages: ['@msgpack/msgpack', '@noble/hashes'],
   },
   'shared/host': { ours: BELOW_HOST, packages: [] },
   'shared/supervisor': { ours: UP_TO_HOST, packages: [] },

@@ -148,5 +148,5 @@ test('flotilla/test loads no native module, socket or Node module', () => {
       else packages.add(from!.split('/')[0]!)
     }
   }
-  expect([...packages].filter((name) => name !== '@scure').toSorted()).toEqual(['@msgpack', '@noble'])
+  expect([...packages].toSorted()).toEqual(['@msgpack', '@noble'])
 })
