@@ -5,16 +5,18 @@ import type { Plugin } from 'vite'
  * (`client/network/webrtc-channel.ts`).
  */
 const PARTS: Readonly<Record<string, string>> = {
-  debug: 'module.exports = () => () => {}',
-  buffer: 'exports.Buffer = { from: (bytes) => new Uint8Array(bytes) }',
+  'get-browser-rtc': 'export default () => (globalThis.RTCPeerConnection ? globalThis : null)',
+  'err-code': 'export default (error, code) => Object.defineProperty(error, "code", { value: code, configurable: true })',
+  'queue-microtask': 'export default (task) => queueMicrotask(task)',
+  buffer: 'export const Buffer = { from: (bytes) => new Uint8Array(bytes) }',
   randombytes: `
-    module.exports = (count) => {
+    export default (count) => {
       const bytes = crypto.getRandomValues(new Uint8Array(count))
       return { toString: () => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('') }
     }`,
   // The events of a stream that has ended both ways.
   'readable-stream': `
-    exports.Duplex = class {
+    class Duplex {
       _readableState = { ended: true }
       _writableState = { finished: true }
       _listeners = []
@@ -35,7 +37,8 @@ const PARTS: Readonly<Record<string, string>> = {
         for (const { listener } of called) listener.apply(this, values)
         return called.length > 0
       }
-    }`,
+    }
+    export default { Duplex }`,
 }
 
 /** Methods that nothing here needs. They are emptied and not removed, because other methods call some of them. */
@@ -59,6 +62,14 @@ function withoutUnusedCode(source: string): string {
   return emptied.replaceAll(/^ +this\._debug\(.*\)$/gm, '')
 }
 
+/** Rewrites simple-peer's CommonJS as an ES module, which needs no interop code. */
+function asModule(source: string): string {
+  return source
+    .replace(/^const debug = .*$/m, '')
+    .replaceAll(/^const (.+) = require\(('.+')\).*$/gm, 'import $1 from $2')
+    .replace('module.exports =', 'export default')
+}
+
 const MAIN_FILE = /simple-peer.index\.js$/
 const PREFIX = '\0simple-peer/'
 
@@ -71,7 +82,7 @@ export function simplePeer(): Plugin {
       handler: (source, importer) => (source in PARTS && MAIN_FILE.test(importer ?? '') ? `${PREFIX}${source}` : null),
     },
     load: (id) => (id.startsWith(PREFIX) ? PARTS[id.slice(PREFIX.length)] : null),
-    transform: (source, id) => (MAIN_FILE.test(id) ? withoutUnusedCode(source) : null),
+    transform: (source, id) => (MAIN_FILE.test(id) ? asModule(withoutUnusedCode(source)) : null),
   }
   // The development server bundles packages by itself.
   return { ...parts, enforce: 'pre', config: () => ({ optimizeDeps: { rolldownOptions: { plugins: [parts] } } }) }
