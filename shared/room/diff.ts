@@ -25,7 +25,8 @@ export function diff(before: unknown, after: unknown, path: Path, moved: Moved):
     Array.isArray(before) && Array.isArray(after) ? diffArray(before, after, path, moved) : diffRecord(before, after, path, moved)
   // Replacing the whole value would give unchanged objects in it a new identity.
   const mayReplace = sizeOf(changes, LARGE_BYTES) > LARGE_BYTES || (changes.length > 1 && !Object.values(after).some(isBranch))
-  return mayReplace ? smallest(changes, whole) : changes
+  // The root is never replaced, because a room's tuple is shorter in format 1, whose replicas would ignore the patch.
+  return mayReplace && path.length > 0 ? smallest(changes, whole) : changes
 }
 
 function diffRecord(before: Branch, after: Branch, path: Path, moved: Moved): Patch {

@@ -51,6 +51,18 @@ test('O11: a room stays at format 1 while its commands fit into one entry or are
   expect(room.level).toBe(3)
 })
 
+test.each(['command', 'upgrade'])('O11: a follower at format 1 applies a large %s that rewrites the whole state', (kind) => {
+  const rewrite = (state: object): void => void Object.assign(state, { n: 1, todos: 'x'.repeat(10_000) })
+  const stamp: Rules['commands'][string] = (state, _, { now }) => (rewrite(state), now)
+  const rules =
+    kind === 'command' ? { commands: { add: stamp }, wall: () => Date.UTC(2030, 0) } : { version: 2, upgrade: rewrite, commands: {} }
+  const old = replicaOf({}, undefined, 0)
+  const [leader, follower] = [replicaOf(rules, old), replicaOf(rules, old)]
+  append(follower, ...run(leader, 'add').entries)
+  expect([formatOf(follower.level), (follower.completing.applied().value[0] as List).n]).toEqual([1, 1])
+  expect(follower.stateHash()).toEqual(leader.stateHash())
+})
+
 test('O11: a build that only knows format 1 stops at the level entry, and at a snapshot of format 2', () => {
   const settings = { ...replicationOf(1, REPLICA), levels: { min: 1, max: 3 } }
   const [following, joining] = [0, 1].map(() => new RoomReplica(settings, { version: 1, commands, wall: () => 0 }))
