@@ -54,7 +54,7 @@ test('O11: a room stays at format 1 while its commands fit into one entry or are
 test.each(['command', 'upgrade'])('O11: a follower at format 1 applies a large %s that rewrites the whole state', (kind) => {
   const rewrite = (state: object): void => void Object.assign(state, { n: 1, todos: 'x'.repeat(10_000) })
   const stamp: Rules['commands'][string] = (state, _, { now }) => (rewrite(state), now)
-  const rules =
+  const rules: Partial<Rules> =
     kind === 'command' ? { commands: { add: stamp }, wall: () => Date.UTC(2030, 0) } : { version: 2, upgrade: rewrite, commands: {} }
   const old = replicaOf({}, undefined, 0)
   const [leader, follower] = [replicaOf(rules, old), replicaOf(rules, old)]
