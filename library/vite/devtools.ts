@@ -17,7 +17,8 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
   hot?.on('vite:afterUpdate', () => (updatingUntil = performance.now() + SETTLE_MS))
 
   // The frames of the players page share one console, so only the first to see an event logs it.
-  const owner: Window & { flotillaLogged?: Set<string>; flotillaPlayers?: Map<string, string | undefined> } = frameElement === null ? window : parent
+  const owner: Window & { flotillaLogged?: Set<string>; flotillaPlayers?: Map<string, string | undefined> } =
+    frameElement === null ? window : parent
   const logged = (owner.flotillaLogged ??= new Set())
   /** The names of the frames by person id, for people whose presence has no name. */
   const players = (owner.flotillaPlayers ??= new Map())

@@ -19,7 +19,9 @@ const COMPRESS = { passes: 3, inline: 1, reduce_funcs: false, keep_fargs: false,
 const TABLES: Readonly<Record<'LIMITS' | 'TIMES', Readonly<Record<string, number>>>> = { LIMITS, TIMES }
 
 function withConstantsInlined(source: string): string {
-  return source.replaceAll(/\b(LIMITS|TIMES)\.(\w+)/g, (access, table: keyof typeof TABLES, key: string) => String(TABLES[table][key] ?? access))
+  return source.replaceAll(/\b(LIMITS|TIMES)\.(\w+)/g, (access, table: keyof typeof TABLES, key: string) =>
+    String(TABLES[table][key] ?? access),
+  )
 }
 
 /**

@@ -15,5 +15,7 @@ test('the Vite plug-in rejects players that would not be separate persons', () =
 })
 
 test('in Node, openRoom rejects `as` together with a folder', async () => {
-  await expect(openRoom({ start: {}, commands: {}, link: 'http://localhost/', folder: 'unused', as: 'ben' })).rejects.toThrow('the `folder` is the person')
+  await expect(openRoom({ start: {}, commands: {}, link: 'http://localhost/', folder: 'unused', as: 'ben' })).rejects.toThrow(
+    'the `folder` is the person',
+  )
 })

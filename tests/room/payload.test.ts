@@ -20,7 +20,10 @@ test('room commands round-trip, and a completed one also decodes as the submitte
 })
 
 test('W2: an omitted argument is null for older builds, which ignore the flag at index 7', () => {
-  const [given, completed] = [{ ...GIVEN, argument: undefined }, { ...COMPLETED, argument: undefined }]
+  const [given, completed] = [
+    { ...GIVEN, argument: undefined },
+    { ...COMPLETED, argument: undefined },
+  ]
   expect(packCall(given)).toEqual(pack([1, 'take', null, 'ada', 1, null, null, true]))
   expect(packCompleted(completed)).toEqual(pack([1, 'take', null, 'ada', 1, completed.patch, completed.answer, true]))
   expect(readCall(packCall(given))).toStrictEqual(given)

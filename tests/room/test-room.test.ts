@@ -94,7 +94,9 @@ test('advance throws if a timer fails, returns no time, or fires without end', (
   const roomWith = (tick: (state: typeof start) => unknown) =>
     testRoom({ start, commands: { tick }, timers: { tick: ({ at }) => at } }, { now: 0 })
   expect(() => roomWith(() => JSON.parse('{')).advance(10)).toThrow(expect.objectContaining({ name: 'SyntaxError' }))
-  expect(() => roomWith((state) => (state.at = 'soon' as never)).advance(10)).toThrow('The timer tick returned soon')
+  expect(() => roomWith((state) => (state.at = 'soon' as never)).advance(10)).toThrow(
+    'The timer tick must return a finite number of ms, or null.',
+  )
   expect(() => roomWith((state) => state.at--).advance(10)).toThrow('times at once')
 })
 

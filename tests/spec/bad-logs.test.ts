@@ -199,7 +199,7 @@ describe('invalid replication and membership changes', () => {
     const append = appends('n1', 'n2', 2, '6@2', [entry(2, configuration('n1 n2', 'n3')), removal], 6)
     const said: Farewell = { type: 'Farewell', from: 'n1', to: 'n2', term: 2, nodes: ['n1'], successors: ['n2'], append }
     history.see({ type: 'left', node: 'n1', said: [said] })
-    expect(guardOf(history)).toBe('Farewell: it adds its removal only with no change in flight')
+    expect(guardOf(history)).toBe('Farewell: it adds its removal only with no change in flight, or as one of two voters on its disk')
   })
 
   test('the checker rejects a message that was never sent, and an entry that was never proposed', () => {
