@@ -89,6 +89,8 @@ export interface View {
     readonly edit: boolean
     /** False while a tab of an older build is in the list. */
     readonly take: boolean
+    /** Headings and sorting. False while a tab of an older build is in the list; asking for them then shows a toast with the reason. */
+    readonly sections: boolean
     /** Labels for what undo and redo would do. Null if there is no such step. */
     readonly undo: string | null
     readonly redo: string | null
@@ -122,6 +124,8 @@ export interface Item {
   /** Sent back with an edit: the revision that the user saw when typing began. */
   readonly revision: number
   readonly done: boolean
+  /** Set for a heading. Its section is the items up to the next heading. It is never done or taken, and does not count as an item. */
+  readonly heading?: true
   readonly standing: ItemStatus
   /** The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`. */
   readonly other?: { readonly text: string; readonly by: Person | null }
@@ -296,8 +300,15 @@ export type Action =
   | { readonly do: 'take' | 'give-back'; readonly id: ItemId; readonly from: string | null }
   /** "OK": the user has seen who took the item first. */
   | { readonly do: 'seen-first'; readonly id: ItemId }
+  /** A heading moves with the items of its section. */
   | { readonly do: 'move'; readonly id: ItemId; readonly after: ItemId | null }
-  /** `was`: the text that the user saw, if the row was being edited. */
+  /** Turns an item into a heading, or a heading into an item. */
+  | { readonly do: 'convert'; readonly id: ItemId; readonly heading: boolean }
+  /** Sorts the items of each section by the collation of `locale`, a BCP 47 tag. One undo step. */
+  | { readonly do: 'sort'; readonly locale: string }
+  /** Forgets, for all members, the earlier items that the add box suggests. */
+  | { readonly do: 'clear-suggestions' }
+  /** `was`: the text that the user saw, if the row was being edited. A deleted heading leaves its items on the list. */
   | { readonly do: 'delete'; readonly id: ItemId; readonly was?: string }
   /** Restores a deleted item. With `text`, sets this earlier text, whether or not the item is deleted. */
   | { readonly do: 'bring-back'; readonly id: ItemId; readonly text?: string }
@@ -610,6 +621,8 @@ export interface ActivityEntry {
 export interface NewItem {
   readonly text: string
   readonly done: boolean
+  /** Set for a heading, whose `text` is without the colon or hash sign that marked it. */
+  readonly heading?: true
 }
 
 /** What typed, pasted or imported lines do to the list, by the rule in ui/list/duplicates.ts. */
@@ -650,6 +663,7 @@ export interface DeletedItem {
   readonly id: string
   readonly text: string
   readonly done: boolean
+  readonly heading?: true
   /** Who deleted it, and when, in ms since 1970. Null if unknown. */
   readonly by: Person | null
   readonly at: number | null

@@ -27,6 +27,10 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
       return list.takes.action(action)
     case 'move':
       return edits.do({ type: 'move', id: action.id, after: action.after }, 'move')
+    case 'convert':
+    case 'sort':
+    case 'clear-suggestions':
+      return
     case 'rename':
       return edits.do({ type: 'rename', name: action.name }, 'rename')
     case 'untick-done':

@@ -57,7 +57,7 @@ function newcomer(): ListScreen {
     clusterView: { tabs, inTouch: 2, leader: null, sending: 0, mood: 'too-few' },
     notices: [{ is: 'read-along', missing: [BEN], needed: 1 }],
     goingOn: apartFor(1, true),
-    can: { edit: false, take: false, undo: null, redo: null },
+    can: { edit: false, take: false, sections: false, undo: null, redo: null },
   })
 }
 

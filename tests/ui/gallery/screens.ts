@@ -83,7 +83,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
       toasts: [],
       returned: [],
       news: [],
-      can: { edit: true, take: true, undo: 'Deleted', redo: null },
+      can: { edit: true, take: true, sections: true, undo: 'Deleted', redo: null },
       ...view,
     },
   }
@@ -104,7 +104,7 @@ const HISTORIES = {
   short: { isWhole: true, deeds: [{ by: ANA, did: 'added', at: NOON, text: 'Hammock' }] },
 } as const
 
-const readOnly = { can: { edit: false, take: false, undo: null, redo: null } } as const
+const readOnly = { can: { edit: false, take: false, sections: false, undo: null, redo: null } } as const
 const here = (all: readonly Item[], name = 'Island weekend') => ({ at: 'here', name, items: all }) as const
 const waits: Notice = { is: 'too-few', missing: 1, kept: 3, whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
 const nobody = { ...clusterOfOne(), tabs: [...clusterOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
