@@ -42,6 +42,7 @@ const DID = {
   moved: 'النقل',
   deleted: 'الحذف',
   renamed: 'تغيير الاسم',
+  sorted: 'الترتيب',
   took: 'التولي',
   returned: 'الترك',
   restored: 'الاستعادة',
@@ -55,6 +56,7 @@ const DEED = {
   moved: 'نقل',
   deleted: 'حذف',
   renamed: 'تغيير اسم',
+  sorted: 'ترتيب',
   took: 'تولي',
   returned: 'ترك',
   restored: 'استعادة',
@@ -131,6 +133,7 @@ export const ar: Texts = {
     moveDown: 'نقل لأسفل',
     moveToTop: 'نقل إلى البداية',
     moveToEnd: 'نقل إلى النهاية',
+    sort: 'ترتيب أبجدي',
     tick: 'وضع علامة',
     untick: 'إزالة العلامة',
     ok: 'موافق',
@@ -273,6 +276,7 @@ export const ar: Texts = {
     none: 'لم يُحذف شيء مؤخرًا.',
     search: 'البحث في العناصر المحذوفة',
     back: 'استعادة',
+    heading: 'عنوان',
     bringBack: (text) => `استعادة: ${text}`,
     history: 'السجل…',
     historyOf: (text) => `السجل: ${text}`,
@@ -541,6 +545,10 @@ export const ar: Texts = {
     unsure: (n) => `ربما لم يُؤكَّد ${changes(n)} لك`,
     undone: 'تم التراجع',
     redone: 'تمت الإعادة',
+    sorted: 'تم الترتيب أبجديًا',
+    'already-sorted': 'القائمة مرتبة بالفعل',
+    deletedHeading: (text) => `تم حذف العنوان «${text}» وبقيت عناصره`,
+    'older-member': 'يستخدم شخص في هذه القائمة إصدارًا أقدم. تعمل الأقسام والترتيب ومسح الاقتراحات بعد إعادة تحميل الصفحة لديه',
     'nothing-to-undo': 'لا شيء للتراجع عنه',
     'nothing-to-redo': 'لا شيء لإعادته',
     untickedNamed: (texts) => `تمت إزالة علامة ${texts}`,
@@ -563,11 +571,12 @@ export const ar: Texts = {
     madeBy: (parts) => parts.map(({ did, who }) => `${DID[did]}: ${who ?? 'أنت'}`).join('، '),
     sum: (since, people) => {
       const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'تغيير اسم القائمة' : `${DEED[did]} ${ofItems(n)}`
+        did === 'renamed' ? 'تغيير اسم القائمة' : did === 'sorted' ? 'ترتيب القائمة' : `${DEED[did]} ${ofItems(n)}`
       return `منذ ${since}: ${people.map(({ who, did }) => `${list(did.map(deed), 'and')} (${who ?? 'شخص ما'})`).join('، ')}`
     },
     changes: (since, n, names) => `منذ ${since}: ${changes(n)}${names === '' ? '' : ` (${names})`}`,
     says: (who, did, what) => `${who ?? 'أنت'}: ${DEED[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
+    theList: 'القائمة',
     editsAgreed: (edits) => `تم تأكيد ${ofChanges(edits)}.`,
   },
 

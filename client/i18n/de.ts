@@ -35,6 +35,7 @@ const DID = {
   moved: 'verschoben',
   deleted: 'gelöscht',
   renamed: 'umbenannt',
+  sorted: 'sortiert',
   took: 'übernommen',
   returned: 'wieder freigegeben',
   restored: 'wiederhergestellt',
@@ -114,6 +115,7 @@ export const de: Texts = {
     moveDown: 'Nach unten',
     moveToTop: 'Ganz nach oben',
     moveToEnd: 'Ganz nach unten',
+    sort: 'Von A bis Z sortieren',
     tick: 'Abhaken',
     untick: 'Haken entfernen',
     ok: 'OK',
@@ -264,6 +266,7 @@ export const de: Texts = {
     none: 'In letzter Zeit wurde nichts gelöscht.',
     search: 'Gelöschte Einträge durchsuchen',
     back: 'Wiederherstellen',
+    heading: 'Überschrift',
     bringBack: (text) => `Wiederherstellen: ${text}`,
     history: 'Verlauf…',
     historyOf: (text) => `Verlauf: ${text}`,
@@ -551,6 +554,11 @@ export const de: Texts = {
       }),
     undone: 'Rückgängig gemacht',
     redone: 'Wiederholt',
+    sorted: 'Von A bis Z sortiert',
+    'already-sorted': 'Bereits sortiert',
+    deletedHeading: (text) => `Überschrift „${text}“ gelöscht, ihre Einträge bleiben`,
+    'older-member':
+      'Jemand in dieser Liste hat eine ältere Version. Abschnitte, Sortieren und das Löschen der Vorschläge funktionieren, sobald die Person neu geladen hat',
     'nothing-to-undo': 'Nichts rückgängig zu machen',
     'nothing-to-redo': 'Nichts zu wiederholen',
     untickedNamed: (texts) => `Haken von ${texts} entfernt`,
@@ -573,12 +581,13 @@ export const de: Texts = {
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} von ${who ?? 'dir'}`).join(', ')),
     sum: (since, people) => {
       const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'die Liste umbenannt' : `${number(n)} ${DID[did]}`
+        did === 'renamed' ? 'die Liste umbenannt' : did === 'sorted' ? 'die Liste sortiert' : `${number(n)} ${DID[did]}`
       return `Seit ${since}: ${people.map(({ who, did }) => `${who ?? 'jemand'} hat ${list(did.map(deed), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Seit ${since}: ${changes(n)}${names === '' ? '' : ` von ${names}`}`,
     says: (who, did, what) =>
       `${who === null ? 'Du hast' : `${who} hat`} ${did === 'renamed' ? `die Liste in ${what}` : what} ${DID[did]}.`,
+    theList: 'die Liste',
     editsAgreed: (edits) => `${changes(edits)} bestätigt.`,
   },
 

@@ -30,6 +30,7 @@ const VERBS = {
   moved: 'moved',
   deleted: 'deleted',
   renamed: 'renamed',
+  sorted: 'sorted',
   took: 'signed up for',
   returned: 'unassigned',
   restored: 'restored',
@@ -116,6 +117,7 @@ export const en = {
     moveDown: 'Move down',
     moveToTop: 'Move to top',
     moveToEnd: 'Move to end',
+    sort: 'Sort A to Z',
     tick: 'Tick',
     untick: 'Untick',
     ok: 'OK',
@@ -283,6 +285,7 @@ export const en = {
     none: 'No recently deleted items.',
     search: 'Search deleted items',
     back: 'Restore',
+    heading: 'Heading',
     bringBack: (text: string) => `Restore: ${text}`,
     history: 'History…',
     historyOf: (text: string) => `History: ${text}`,
@@ -583,6 +586,10 @@ export const en = {
     unsure: (changes: number) => `${plural(changes, 'change')} of yours may not be agreed`,
     undone: 'Undone',
     redone: 'Redone',
+    sorted: 'Sorted A to Z',
+    'already-sorted': 'Already sorted',
+    deletedHeading: (text: string) => `Deleted the heading “${text}”, not its items`,
+    'older-member': 'Somebody in this list has an older version. Sections, sorting and clearing suggestions work once they have reloaded',
     'nothing-to-undo': 'Nothing to undo',
     'nothing-to-redo': 'Nothing to redo',
     untickedNamed: (texts: string) => `Unticked ${texts}`,
@@ -613,7 +620,7 @@ export const en = {
     /** "Since yesterday: Ben added 3 and finished 2, somebody renamed the list". A null `who` is an unknown user. */
     sum: (since: string, people: readonly { readonly who: string | null; readonly did: readonly (readonly [Verb, number])[] }[]) => {
       const describe = ([did, items]: readonly [Verb, number]): string =>
-        did === 'renamed' ? 'renamed the list' : `${VERBS[did]} ${items}`
+        did === 'renamed' ? 'renamed the list' : did === 'sorted' ? 'sorted the list' : `${VERBS[did]} ${items}`
       return `Since ${since}: ${people.map(({ who, did }) => `${who ?? 'somebody'} ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since: string, changes: number, names: string) =>
@@ -621,6 +628,8 @@ export const en = {
     /** Screen reader announcement. A null `who` is the current user in another tab. `what`: the item's text, or a count of items. */
     says: (who: string | null, did: Verb, what: string) =>
       `${who ?? 'You'} ${did === 'renamed' ? 'renamed the list to' : VERBS[did]} ${what}.`,
+    /** The `what` of `says` for a change to the whole list. */
+    theList: 'the list',
     editsAgreed: (edits: number) => `${plural(edits, 'edit')} agreed.`,
   },
 

@@ -34,6 +34,7 @@ const DID = {
   moved: 'movido',
   deleted: 'eliminado',
   renamed: 'renombrado',
+  sorted: 'ordenado',
   took: 'reservado',
   returned: 'liberado',
   restored: 'recuperado',
@@ -112,6 +113,7 @@ export const es: Texts = {
     moveDown: 'Bajar',
     moveToTop: 'Mover al principio',
     moveToEnd: 'Mover al final',
+    sort: 'Ordenar de la A a la Z',
     tick: 'Marcar',
     untick: 'Desmarcar',
     ok: 'OK',
@@ -261,6 +263,7 @@ export const es: Texts = {
     none: 'No se ha eliminado nada últimamente.',
     search: 'Buscar en los eliminados',
     back: 'Recuperar',
+    heading: 'Encabezado',
     bringBack: (text) => `Recuperar: ${text}`,
     history: 'Historial…',
     historyOf: (text) => `Historial: ${text}`,
@@ -545,6 +548,11 @@ export const es: Texts = {
       plural(n, { one: 'Puede que 1 cambio tuyo no esté confirmado', other: `Puede que ${number(n)} cambios tuyos no estén confirmados` }),
     undone: 'Deshecho',
     redone: 'Rehecho',
+    sorted: 'Lista ordenada de la A a la Z',
+    'already-sorted': 'La lista ya está ordenada',
+    deletedHeading: (text) => `Encabezado «${text}» eliminado; sus elementos se quedan`,
+    'older-member':
+      'Alguien en esta lista tiene una versión anterior. Podrás usar secciones, ordenar y borrar las sugerencias cuando vuelva a cargar la página',
     'nothing-to-undo': 'Nada que deshacer',
     'nothing-to-redo': 'Nada que rehacer',
     untickedNamed: (texts) => `Se ha desmarcado ${texts}`,
@@ -567,11 +575,12 @@ export const es: Texts = {
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} por ${who ?? 'ti'}`).join(', ')),
     sum: (since, people) => {
       const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'renombrado la lista' : `${DID[did]} ${number(n)}`
+        did === 'renamed' ? 'renombrado la lista' : did === 'sorted' ? 'ordenado la lista' : `${DID[did]} ${number(n)}`
       return `Desde ${since}: ${people.map(({ who, did }) => `${who ?? 'alguien'} ha ${list(did.map(deed), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Desde ${since}: ${changes(n)}${names === '' ? '' : ` de ${names}`}`,
     says: (who, did, what) => `${who === null ? 'Has' : `${who} ha`} ${DID[did]} ${did === 'renamed' ? `la lista: ${what}` : what}.`,
+    theList: 'la lista',
     editsAgreed: (edits) => plural(edits, { one: '1 cambio confirmado.', other: `${number(edits)} cambios confirmados.` }),
   },
 

@@ -35,6 +35,7 @@ const DID = {
   moved: 'déplacé',
   deleted: 'supprimé',
   renamed: 'renommé',
+  sorted: 'trié',
   took: 'réservé',
   returned: 'libéré',
   restored: 'récupéré',
@@ -113,6 +114,7 @@ export const fr: Texts = {
     moveDown: 'Descendre',
     moveToTop: 'Placer au début',
     moveToEnd: 'Placer à la fin',
+    sort: 'Trier de A à Z',
     tick: 'Cocher',
     untick: 'Décocher',
     ok: 'OK',
@@ -263,6 +265,7 @@ export const fr: Texts = {
     none: 'Rien n’a été supprimé récemment.',
     search: 'Rechercher dans les éléments supprimés',
     back: 'Restaurer',
+    heading: 'Titre',
     bringBack: (text) => `Restaurer : ${text}`,
     history: 'Historique…',
     historyOf: (text) => `Historique : ${text}`,
@@ -552,6 +555,11 @@ export const fr: Texts = {
       }),
     undone: 'Annulé',
     redone: 'Rétabli',
+    sorted: 'Liste triée de A à Z',
+    'already-sorted': 'La liste est déjà triée',
+    deletedHeading: (text) => `Titre « ${text} » supprimé, ses éléments restent`,
+    'older-member':
+      'Quelqu’un utilise une ancienne version dans cette liste. Les sections, le tri et l’effacement des suggestions fonctionneront quand cette personne aura rechargé la page',
     'nothing-to-undo': 'Rien à annuler',
     'nothing-to-redo': 'Rien à rétablir',
     untickedNamed: (texts) => `Coche retirée : ${texts}`,
@@ -574,11 +582,16 @@ export const fr: Texts = {
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} par ${who ?? 'vous'}`).join(', ')),
     sum: (since, people) => {
       const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'renommé la liste' : `${DID[did]} ${plural(n, { one: `${number(n)} élément`, other: `${number(n)} éléments` })}`
+        did === 'renamed'
+          ? 'renommé la liste'
+          : did === 'sorted'
+            ? 'trié la liste'
+            : `${DID[did]} ${plural(n, { one: `${number(n)} élément`, other: `${number(n)} éléments` })}`
       return `Depuis ${since} : ${people.map(({ who, did }) => `${who ?? 'quelqu’un'} a ${list(did.map(deed), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Depuis ${since} : ${changes(n)}${names === '' ? '' : ` par ${names}`}`,
     says: (who, did, what) => `${who === null ? 'Vous avez' : `${who} a`} ${DID[did]} ${did === 'renamed' ? `la liste : ${what}` : what}.`,
+    theList: 'la liste',
     editsAgreed: (edits) =>
       plural(edits, { one: `${number(edits)} modification confirmée.`, other: `${number(edits)} modifications confirmées.` }),
   },

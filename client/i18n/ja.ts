@@ -27,6 +27,7 @@ const DID = {
   moved: '移動',
   deleted: '削除',
   renamed: '名前を変更',
+  sorted: '並べ替え',
   took: '担当',
   returned: '担当を解除',
   restored: '復元',
@@ -105,6 +106,7 @@ export const ja: Texts = {
     moveDown: '下へ',
     moveToTop: '先頭へ',
     moveToEnd: '最後へ',
+    sort: '名前順に並べ替え',
     tick: 'チェック',
     untick: 'チェックを外す',
     ok: 'OK',
@@ -248,6 +250,7 @@ export const ja: Texts = {
     none: '最近削除された項目はありません。',
     search: '削除した項目を検索',
     back: '復元',
+    heading: '見出し',
     bringBack: (text) => `復元：${text}`,
     history: '履歴…',
     historyOf: (text) => `履歴：${text}`,
@@ -518,6 +521,10 @@ export const ja: Texts = {
     unsure: (n) => `あなたの変更${number(n)}件は確定していない可能性があります`,
     undone: '元に戻しました',
     redone: 'やり直しました',
+    sorted: '名前順に並べ替えました',
+    'already-sorted': 'すでに名前順です',
+    deletedHeading: (text) => `見出し「${text}」を削除しました。項目は残ります`,
+    'older-member': '古いバージョンを使っている人がいます。その人が再読み込みすると、セクション、並べ替え、候補の消去が使えます',
     'nothing-to-undo': '元に戻す操作はありません',
     'nothing-to-redo': 'やり直す操作はありません',
     untickedNamed: (texts) => `${texts}のチェックを外しました`,
@@ -540,12 +547,13 @@ export const ja: Texts = {
     madeBy: (parts) => parts.map(({ did, who }) => `${DID[did]}：${who ?? 'あなた'}`).join('、'),
     sum: (since, people) => {
       const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'リストの名前を変更' : `${number(n)}件を${DID[did]}`
+        did === 'renamed' ? 'リストの名前を変更' : did === 'sorted' ? 'リストを並べ替え' : `${number(n)}件を${DID[did]}`
       return `${since}から：${people.map(({ who, did }) => `${who ?? '誰か'}が${list(did.map(deed), 'and')}`).join('、')}`
     },
     changes: (since, n, names) => `${since}から：${names === '' ? '' : `${names}による`}${number(n)}件の変更`,
     says: (who, did, what) =>
       `${who ?? 'あなた'}が${did === 'renamed' ? `リストの名前を「${what}」に変更` : `${what}を${DID[did]}`}しました。`,
+    theList: 'リスト',
     editsAgreed: (edits) => `${number(edits)}件の変更が確定しました。`,
   },
 
