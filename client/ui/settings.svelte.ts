@@ -1,14 +1,18 @@
-/** The user's settings for this browser: theme and single-key shortcuts. Stored in localStorage if possible. */
+/** The user's settings for this browser: theme, single-key shortcuts, wake lock and notifications. Stored in localStorage if possible. */
 import { read, write } from '../storage/web-storage.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
 
 const THEME = 'flotilla-theme'
 const KEYS = 'flotilla-single-keys'
+const SCREEN_ON = 'flotilla-screen-on'
+const NOTIFICATIONS = 'flotilla-notifications'
 
 class Settings {
   #theme = $state<Theme>(themeFrom(read('localStorage', THEME)))
   #singleKeys = $state(read('localStorage', KEYS) !== 'off')
+  #keepsScreenOn = $state(read('localStorage', SCREEN_ON) === 'on')
+  #notifies = $state(read('localStorage', NOTIFICATIONS) === 'on')
 
   constructor() {
     applyTheme(this.#theme)
@@ -29,6 +33,23 @@ class Settings {
   set singleKeys(on: boolean) {
     this.#singleKeys = on
     write('localStorage', KEYS, on ? 'on' : 'off')
+  }
+
+  get keepsScreenOn(): boolean {
+    return this.#keepsScreenOn && 'wakeLock' in navigator
+  }
+  set keepsScreenOn(on: boolean) {
+    this.#keepsScreenOn = on
+    write('localStorage', SCREEN_ON, on ? 'on' : 'off')
+  }
+
+  /** False again if the user withdraws the browser's permission. */
+  get notifies(): boolean {
+    return this.#notifies && 'Notification' in window && Notification.permission === 'granted'
+  }
+  set notifies(on: boolean) {
+    this.#notifies = on
+    write('localStorage', NOTIFICATIONS, on ? 'on' : 'off')
   }
 }
 

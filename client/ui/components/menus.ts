@@ -4,6 +4,7 @@ import type { ShownConflict, Item, ItemId, Person, View } from '../../view.ts'
 import type { MenuEntry } from './Menu.svelte'
 import { copyText, narrow } from '../browser/clipboard-and-files.ts'
 import { languageEntry, themeEntry } from './setting-entries.ts'
+import { settings } from '../settings.svelte.ts'
 import { asMessage } from '../../text/message.ts'
 import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
@@ -127,11 +128,28 @@ export function moreMenu({ can }: View, controls: Controls, rename: () => void):
 export function settingsMenu(me: Person, controls: Controls): readonly MenuEntry[] {
   return [
     { is: 'switch', label: GENERAL.doneAtEnd, chosen: controls.done.atEnd, act: () => controls.putDoneAtEnd(!controls.done.atEnd) },
+    ...('wakeLock' in navigator ? [screenOnEntry()] : []),
+    ...(isSecureContext && 'Notification' in window ? [notificationsEntry(controls)] : []),
     themeEntry(),
     languageEntry(() => (controls.sheet = 'language')),
     userNameEntry(me, controls),
     { is: 'act', label: GENERAL.keyboard, keys: '?', act: () => (controls.sheet = 'keys') },
   ]
+}
+
+function screenOnEntry(): MenuEntry {
+  const chosen = settings.keepsScreenOn
+  return { is: 'switch', label: GENERAL.keepScreenOn, chosen, act: () => (settings.keepsScreenOn = !chosen) }
+}
+
+function notificationsEntry(controls: Controls): MenuEntry {
+  const chosen = settings.notifies
+  const toggle = async (): Promise<void> => {
+    const permission = chosen ? null : await Notification.requestPermission()
+    settings.notifies = permission === 'granted'
+    if (permission === 'denied') controls.showToast(GENERAL.notificationsBlocked)
+  }
+  return { is: 'switch', label: GENERAL.notifyMe, chosen, act: () => void toggle() }
 }
 
 function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {

@@ -25,6 +25,7 @@
   import type { ListProps } from '../components/lazy-parts.ts'
   import { beforePageHide } from '../browser/page-hide.ts'
   import Header from './Header.svelte'
+  import HiddenTabAlerts from './HiddenTabAlerts.svelte'
   import { joinIndicatorOf } from './join-indicator.ts'
   import ListMenu from './ListMenu.svelte'
   import { topNotice, noticesIn, setNoticeAttribute } from './notices.ts'
@@ -43,6 +44,7 @@
   import Toast from '../components/Toast.svelte'
   import { toastButtons } from './toast-actions.ts'
   import type { Item, Screen, Action } from '../../view.ts'
+  import { keepScreenOn } from '../browser/wake-lock.ts'
   import WaitingForPeers from '../cluster/WaitingForPeers.svelte'
   import { joinStatusText } from '../messages/cluster.ts'
   import { copyingText, othersCopyText, GENERAL } from '../messages/general.ts'
@@ -123,6 +125,8 @@
   $effect(() => showFavicon(hasPendingEdits.on))
   $effect(() => () => showFavicon(false))
   $effect(trackKeyboardHeight)
+  $effect(() => (settings.keepsScreenOn ? keepScreenOn() : undefined))
+  let unseenCount = $state(0)
 
   // A shorter absence is just the other tab reloading.
   const isAlone = sustained(() => controls.offline.away !== null, 1_500)
@@ -187,9 +191,13 @@
 </script>
 
 <svelte:head
-  ><title>{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel ? `${GENERAL.cluster} · ` : ''}{GENERAL.app}</title
+  ><title
+    >{unseenCount > 0 ? `(${unseenCount}) ` : ''}{hasPendingEdits.on ? '• ' : ''}{name === '' ? '' : `${name} · `}{screen.panel
+      ? `${GENERAL.cluster} · `
+      : ''}{GENERAL.app}</title
   ></svelte:head
 >
+<HiddenTabAlerts {view} {name} oncount={(count) => (unseenCount = count)} />
 <svelte:window {onkeydown} />
 <svelte:document
   onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view))}
