@@ -286,6 +286,18 @@ export const ar: Texts = {
     historyOf: (text) => `السجل: ${text}`,
   },
 
+  suggestions: {
+    label: 'الاقتراحات',
+    menu: 'مسح الاقتراحات…',
+    question: 'هل تريد مسح الاقتراحات؟',
+    warning:
+      'تتوقف القائمة عن اقتراح عناصرها السابقة وتنسى أقسامها، لدى كل من يستخدمها. لا يمكن التراجع عن ذلك. لا تُمسح عناصر القائمة ولا العناصر المحذوفة ولا السجل.',
+    clear: 'مسح',
+    inSection: (section) => `في ${section}`,
+    addedTo: (text, section) => `تمت إضافة «${text}» إلى ${section}`,
+    goTo: (section) => `تُضاف العناصر الجديدة إلى ${section}`,
+  },
+
   history: {
     title: 'السجل',
     earlier: 'سابقًا',

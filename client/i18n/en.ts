@@ -295,6 +295,19 @@ export const en = {
     historyOf: (text: string) => `History: ${text}`,
   },
 
+  /** The add box's suggestions, and the sections that items return to. */
+  suggestions: {
+    label: 'Suggestions',
+    menu: 'Clear suggestions…',
+    question: 'Clear suggestions?',
+    warning:
+      'The list stops suggesting its earlier items and forgets their sections, for everybody who has it. This cannot be undone. The items on the list, Deleted items and the history are not erased.',
+    clear: 'Clear',
+    inSection: (section: string) => `in ${section}`,
+    addedTo: (text: string, section: string) => `Added “${text}” to ${section}`,
+    goTo: (section: string) => `New items go to ${section}`,
+  },
+
   /** An item's change history. */
   history: {
     title: 'History',

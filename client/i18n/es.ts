@@ -273,6 +273,18 @@ export const es: Texts = {
     historyOf: (text) => `Historial: ${text}`,
   },
 
+  suggestions: {
+    label: 'Sugerencias',
+    menu: 'Borrar sugerencias…',
+    question: '¿Borrar las sugerencias?',
+    warning:
+      'La lista deja de sugerir sus elementos anteriores y olvida sus secciones, para todos los que la tienen. No se puede deshacer. Los elementos de la lista, los eliminados y el historial no se borran.',
+    clear: 'Borrar',
+    inSection: (section) => `en ${section}`,
+    addedTo: (text, section) => `Se ha añadido «${text}» a ${section}`,
+    goTo: (section) => `Los elementos nuevos van a ${section}`,
+  },
+
   history: {
     title: 'Historial',
     earlier: 'Antes',
