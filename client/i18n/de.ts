@@ -370,6 +370,37 @@ export const de: Texts = {
     go: 'Neue Adresse öffnen',
   },
 
+  replaceLink: {
+    action: 'Link ersetzen',
+    question: 'Den Link ersetzen?',
+    effect:
+      'Die Liste läuft mit ihren Einträgen und ihrem Verlauf unter einem neuen Link weiter. Der alte Link funktioniert dann nicht mehr. Alle, die bleiben sollen, brauchen den neuen von dir.',
+    limit: 'Was andere schon gesehen haben, behalten sie, auch die Kopie auf ihrem Gerät.',
+    keeper: 'Der Server löscht die alte Liste und speichert die neue.',
+    working: 'Der Link wird ersetzt…',
+    noMajority:
+      'Das geht erst, wenn die meisten Geräte mit der Liste verbunden sind. Wenn sie nicht wiederkommen, mach zuerst ohne sie weiter.',
+    guest: 'Dieser Tab kann keine Liste speichern und daher keinen neuen Link erstellen. Nimm einen Browser, der die Liste speichert.',
+    older: 'Jemand hat eine ältere Version dieser Seite und muss sie zuerst neu laden.',
+    failed: 'Der neue Link ließ sich in diesem Browser nicht speichern. Gib Speicherplatz frei und versuche es noch einmal.',
+    isNew: 'Das ist der neue Link. Schicke ihn allen, die bleiben sollen.',
+    replaced: 'Dieser Link wurde ersetzt',
+    replacedBy: (name) => `${name} hat diesen Link ersetzt`,
+    ask: 'Frage jemanden aus der Liste nach dem neuen Link.',
+    readOnly: 'Deine Kopie ist schreibgeschützt. Frage nach dem neuen Link.',
+    tooLate: 'Jemand anderes hat ihn vor dir ersetzt.',
+    options: 'Optionen…',
+    paste: 'Neuen Link einfügen',
+    pasteHelp: 'Deine noch nicht bestätigten Änderungen werden dort in die Liste übernommen.',
+    oldLink: 'Das ist der alte Link',
+    own: 'Mit eigenem Link weiterführen',
+    ownHelp: 'Oder behalte deine Kopie: Speichere sie als Datei oder führe sie als eigene Liste weiter.',
+    moved: 'Diese Liste hat einen neuen Link',
+    carried: (edits) => `Aus deiner alten Kopie übernommen: ${changes(edits)}.`,
+    oldIsDead: 'Der alte Link funktioniert nicht mehr.',
+    mark: 'Link ersetzt',
+  },
+
   goingOn: {
     yes: 'Weitermachen',
     no: 'Warten',

@@ -395,6 +395,37 @@ export const en = {
     go: 'Open the new address',
   },
 
+  /** Replacing a list's link, and what the pages with the old link say. */
+  replaceLink: {
+    action: 'Replace link',
+    question: 'Replace the link?',
+    effect:
+      'The list continues under a new link, with its items and history. The old link stops working, so everybody who should stay needs the new one from you.',
+    limit: 'People keep what they have already seen, including the copy on their device.',
+    keeper: 'The server deletes the old list and keeps the new one.',
+    working: 'Replacing the link…',
+    noMajority: 'This has to wait until most devices with the list are connected. If they will not come back, go on without them first.',
+    guest: 'This tab cannot store a list, so it cannot make a new link. Use a browser that stores the list.',
+    older: 'Somebody has an older version of this page. They have to reload it first.',
+    failed: 'The new link could not be stored in this browser. Free some storage space and try again.',
+    isNew: 'This is the new link. Send it to everybody who should stay.',
+    replaced: 'This link was replaced',
+    replacedBy: (name: string) => `${name} replaced this link`,
+    ask: 'Ask somebody on the list for the new link.',
+    readOnly: 'Your copy is read-only. Ask for the new link.',
+    tooLate: 'Somebody else replaced it before you did.',
+    options: 'Options…',
+    paste: 'Paste the new link',
+    pasteHelp: 'Your changes that are not agreed yet are added to the list there.',
+    oldLink: 'That is the old link',
+    own: 'Continue with my own link',
+    ownHelp: 'Or keep your copy: save it as a file, or continue it as a separate list.',
+    moved: 'This list has a new link',
+    carried: (edits: number) => `${plural(edits, 'change')} from your old copy ${edits === 1 ? 'was' : 'were'} carried over.`,
+    oldIsDead: 'The old link no longer works.',
+    mark: 'link replaced',
+  },
+
   goingOn: {
     yes: 'Go on',
     no: 'Wait',

@@ -367,6 +367,37 @@ export const es: Texts = {
     go: 'Abrir la nueva dirección',
   },
 
+  replaceLink: {
+    action: 'Reemplazar el enlace',
+    question: '¿Reemplazar el enlace?',
+    effect:
+      'La lista continúa con un enlace nuevo, con sus elementos y su historial. El enlace anterior deja de funcionar, así que envía el nuevo a quienes deban seguir.',
+    limit: 'Los demás conservan lo que ya han visto, incluida la copia de su dispositivo.',
+    keeper: 'El servidor borra la lista anterior y guarda la nueva.',
+    working: 'Reemplazando el enlace…',
+    noMajority:
+      'Hay que esperar a que se conecte la mayoría de los dispositivos que tienen la lista. Si no van a volver, continúa primero sin ellos.',
+    guest: 'Esta pestaña no puede guardar listas, así que no puede crear un enlace nuevo. Usa un navegador que guarde la lista.',
+    older: 'Alguien tiene una versión anterior de esta página y debe recargarla primero.',
+    failed: 'No se pudo guardar el enlace nuevo en este navegador. Libera espacio y vuelve a intentarlo.',
+    isNew: 'Este es el enlace nuevo. Envíalo a quienes deban seguir.',
+    replaced: 'Este enlace se ha reemplazado',
+    replacedBy: (name) => `${name} ha reemplazado este enlace`,
+    ask: 'Pide el enlace nuevo a alguien de la lista.',
+    readOnly: 'Tu copia es de solo lectura. Pide el enlace nuevo.',
+    tooLate: 'Otra persona lo reemplazó antes que tú.',
+    options: 'Opciones…',
+    paste: 'Pega el enlace nuevo',
+    pasteHelp: 'Tus cambios pendientes se añadirán allí a la lista.',
+    oldLink: 'Ese es el enlace anterior',
+    own: 'Continuar con mi propio enlace',
+    ownHelp: 'O conserva tu copia: guárdala como archivo o continúala como una lista aparte.',
+    moved: 'Esta lista tiene un enlace nuevo',
+    carried: (edits) => `Se ha traído de tu copia anterior: ${changes(edits)}.`,
+    oldIsDead: 'El enlace anterior ya no funciona.',
+    mark: 'enlace reemplazado',
+  },
+
   goingOn: {
     yes: 'Continuar',
     no: 'Esperar',

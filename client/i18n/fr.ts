@@ -369,6 +369,37 @@ export const fr: Texts = {
     go: 'Ouvrir la nouvelle adresse',
   },
 
+  replaceLink: {
+    action: 'Remplacer le lien',
+    question: 'Remplacer le lien ?',
+    effect:
+      'La liste continue sous un nouveau lien, avec ses éléments et son historique. L’ancien lien ne fonctionnera plus : envoyez le nouveau à tous ceux qui doivent rester.',
+    limit: 'Chacun garde ce qu’il a déjà vu, y compris la copie sur son appareil.',
+    keeper: 'Le serveur supprime l’ancienne liste et garde la nouvelle.',
+    working: 'Remplacement du lien…',
+    noMajority:
+      'Il faut attendre que la plupart des appareils qui ont la liste soient connectés. S’ils ne reviendront pas, continuez d’abord sans eux.',
+    guest: 'Cet onglet ne peut pas enregistrer de liste, ni donc créer un nouveau lien. Utilisez un navigateur qui enregistre la liste.',
+    older: 'Quelqu’un a une ancienne version de cette page et doit d’abord la recharger.',
+    failed: 'Le nouveau lien n’a pas pu être enregistré dans ce navigateur. Libérez de l’espace et réessayez.',
+    isNew: 'Voici le nouveau lien. Envoyez-le à tous ceux qui doivent rester.',
+    replaced: 'Ce lien a été remplacé',
+    replacedBy: (name) => `${name} a remplacé ce lien`,
+    ask: 'Demandez le nouveau lien à un membre de la liste.',
+    readOnly: 'Votre copie est en lecture seule. Demandez le nouveau lien.',
+    tooLate: 'Quelqu’un d’autre l’a remplacé avant vous.',
+    options: 'Choisir…',
+    paste: 'Collez le nouveau lien',
+    pasteHelp: 'Vos modifications en attente y seront ajoutées à la liste.',
+    oldLink: 'C’est l’ancien lien',
+    own: 'Continuer avec mon propre lien',
+    ownHelp: 'Ou gardez votre copie : enregistrez-la dans un fichier, ou continuez-la comme liste séparée.',
+    moved: 'Cette liste a un nouveau lien',
+    carried: (edits) => `Repris de votre ancienne copie : ${changes(edits)}.`,
+    oldIsDead: 'L’ancien lien ne fonctionne plus.',
+    mark: 'lien remplacé',
+  },
+
   goingOn: {
     yes: 'Continuer',
     no: 'Attendre',
