@@ -468,6 +468,7 @@ export const ar: Texts = {
     itemsAreIn: 'عمود العناصر',
     column: 'العمود',
     ticksAreIn: 'عمود الإنجاز',
+    sectionsAreIn: 'عمود الأقسام',
     noColumn: 'لا عمود',
     preview: 'معاينة',
     cancel: 'إلغاء',

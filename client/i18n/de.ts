@@ -472,6 +472,7 @@ export const de: Texts = {
     itemsAreIn: 'Spalte für Einträge',
     column: 'Spalte',
     ticksAreIn: 'Spalte für Erledigt',
+    sectionsAreIn: 'Spalte für Abschnitte',
     noColumn: 'Keiner Spalte',
     preview: 'Vorschau',
     cancel: 'Abbrechen',

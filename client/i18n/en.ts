@@ -501,6 +501,7 @@ export const en = {
     itemsAreIn: 'Item column',
     column: 'Column',
     ticksAreIn: 'Done column',
+    sectionsAreIn: 'Section column',
     noColumn: 'No column',
     preview: 'Preview',
     cancel: 'Cancel',

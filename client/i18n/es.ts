@@ -469,6 +469,7 @@ export const es: Texts = {
     itemsAreIn: 'Columna de elementos',
     column: 'Columna',
     ticksAreIn: 'Columna de estado',
+    sectionsAreIn: 'Columna de sección',
     noColumn: 'Ninguna columna',
     preview: 'Vista previa',
     cancel: 'Cancelar',

@@ -471,6 +471,7 @@ export const fr: Texts = {
     itemsAreIn: 'Colonne des éléments',
     column: 'Colonne',
     ticksAreIn: 'Colonne de l’état',
+    sectionsAreIn: 'Colonne des sections',
     noColumn: 'Aucune colonne',
     preview: 'Aperçu',
     cancel: 'Annuler',

@@ -443,6 +443,7 @@ export const ja: Texts = {
     itemsAreIn: '項目のある列',
     column: '列',
     ticksAreIn: 'チェックのある列',
+    sectionsAreIn: 'セクションの列',
     noColumn: 'なし',
     preview: 'プレビュー',
     cancel: 'キャンセル',
