@@ -19,7 +19,7 @@ async function move(page: Page, to: number): Promise<void> {
   await frames(page)
 }
 
-describe('remote moves in a list of several sections', { timeout: 60_000 }, () => {
+describe('remote moves in a list of several chunks', { timeout: 60_000 }, () => {
   test.each([0, 30, 199])('typing and IME composition continue when another user moves the row to index %i', async (to) => {
     const page = await open('many=200')
     await page.locator('[data-item="m.120"] .text').click()

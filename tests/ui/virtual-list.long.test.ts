@@ -8,7 +8,7 @@ import { frame, openLong, TEST_MS } from './long-gallery.ts'
 const FULL = 5_000
 /** Virtualized too, for the tests that render every row. */
 const JUST_OVER = RENDERED_MAX + 1
-/** The sections near the viewport, and a few pinned ones. */
+/** The chunks near the viewport, and a few pinned ones. */
 const RENDERED_ROWS_MAX = 350
 
 const open = galleryPages()
@@ -66,7 +66,7 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
       return { errors: steps.map(({ error }) => error), corrections: steps.slice(14).map(({ correction }) => correction) }
     })
     expect(Math.max(...errors)).toBeLessThan(2)
-    // Released sections keep their height. A correction would stop momentum scrolling on a phone.
+    // Released chunks keep their height. A correction would stop momentum scrolling on a phone.
     expect(Math.max(...corrections)).toBeLessThan(2)
   })
 

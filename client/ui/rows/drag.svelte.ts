@@ -127,7 +127,7 @@ export class Drag {
     const { id } = this
     if (id === null || this.#rows === null || this.#gap === null) return
     this.#scrolled = window.scrollY
-    // Not derived from the scroll position, which also changes when sections above are rendered.
+    // Not derived from the scroll position, which also changes when chunks above are rendered.
     this.lift = this.#y - this.#from.inRow - this.#gap.origin
     const list = this.#rows.getBoundingClientRect()
     const y = Math.min(Math.max(this.#y, list.top + 1), list.bottom - 1)

@@ -3,8 +3,8 @@ import { reducedMotion } from '../browser/clipboard-and-files.ts'
 import type { ItemId } from '../../view.ts'
 
 interface RowPlace {
-  readonly section: Element
-  /** In px from the top of the row's section, because the section may move when rows above it are laid out. */
+  readonly chunk: Element
+  /** In px from the top of the row's chunk, because the chunk may move when rows above it are laid out. */
   readonly top: number
   readonly height: number
 }
@@ -65,26 +65,26 @@ export class DropGap {
   }
 
   *#visibleRows(): Generator<MeasuredRow> {
-    for (const section of this.#rows.children) {
-      const { top, bottom } = section.getBoundingClientRect()
+    for (const chunk of this.#rows.children) {
+      const { top, bottom } = chunk.getBoundingClientRect()
       if (bottom < 0) continue
       if (top > window.innerHeight) return
-      for (const row of section.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
+      for (const row of chunk.children) if (row instanceof HTMLElement && row.dataset['item'] !== undefined) yield this.#measure(row)
     }
   }
 
   #measure(element: HTMLElement): MeasuredRow {
-    const { section, top, height } = this.#placeOf(element)
-    const from = section.getBoundingClientRect().top + top
+    const { chunk, top, height } = this.#placeOf(element)
+    const from = chunk.getBoundingClientRect().top + top
     return { id: element.dataset['item'] ?? '', element, top: from, bottom: from + height }
   }
 
   #placeOf(element: HTMLElement): RowPlace {
     const known = this.#places.get(element)
     if (known !== undefined) return known
-    const section = element.parentElement!
+    const chunk = element.parentElement!
     const { top, height } = element.getBoundingClientRect()
-    const place = { section, top: top - section.getBoundingClientRect().top, height }
+    const place = { chunk, top: top - chunk.getBoundingClientRect().top, height }
     this.#places.set(element, place)
     return place
   }

@@ -244,14 +244,14 @@ function* visibleRows(ceiling: number, rows: HTMLElement): Generator<HTMLElement
   }
 }
 
-/** Yields the rows from the first one that ends below `height`. Skips whole sections above it, because distant rows are not laid out. */
+/** Yields the rows from the first one that ends below `height`. Skips whole chunks above it, because distant rows are not laid out. */
 export function* rowsBelow(height: number, rows: HTMLElement): Generator<HTMLElement, undefined> {
-  const sections = rows.children
-  const first = firstBelow(height, sections)
-  for (let at = first; at < sections.length; at++) {
-    const section = sections[at]!
+  const chunks = rows.children
+  const first = firstBelow(height, chunks)
+  for (let at = first; at < chunks.length; at++) {
+    const chunk = chunks[at]!
     // A gap element stands in for its unrendered rows.
-    const all = section.hasAttribute('data-gap') ? [section] : [...section.children]
+    const all = chunk.hasAttribute('data-gap') ? [chunk] : [...chunk.children]
     yield* all.slice(at === first ? firstBelow(height, all) : 0) as HTMLElement[]
   }
 }

@@ -1,11 +1,11 @@
-/** A long list is split into DOM sections. Checks which rows keep their position and their element when other users move items. */
+/** A long list is split into DOM chunks. Checks which rows keep their position and their element when other users move items. */
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { SECTION } from '../../client/ui/rows/sections.ts'
+import { CHUNK } from '../../client/ui/rows/chunks.ts'
 import { galleryPages } from './gallery-pages.ts'
 import { frame, openLong, TEST_MS, renderAllRows } from './long-gallery.ts'
 
-/** The rows added per frame. It takes several such frames to split a section. */
+/** The rows added per frame. It takes several such frames to split a chunk. */
 const AT_ONCE = 10
 
 const open = galleryPages()
@@ -27,8 +27,8 @@ async function moveFar(): Promise<void> {
   await frame(page)
 }
 
-describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
-  test('sections near the viewport have content-visibility `visible`, and distant ones `auto`', async () => {
+describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
+  test('chunks near the viewport have content-visibility `visible`, and distant ones `auto`', async () => {
     await renderAllRows(page)
     const visibilityOf = (id: string) =>
       page.evaluate((id) => getComputedStyle(document.querySelector(`[data-item="${id}"]`)!.parentElement!).contentVisibility, id)
@@ -95,10 +95,10 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     expect(await field.evaluate((field) => document.activeElement === field)).toBe(true)
   })
 
-  test('a row being edited or pressed keeps its DOM element when remote adds split its section', async () => {
+  test('a row being edited or pressed keeps its DOM element when remote adds split its chunk', async () => {
     await renderAllRows(page)
     const addRowsAbove = async (name: string): Promise<void> => {
-      for (let k = 0; k < 2 * SECTION; k += AT_ONCE) {
+      for (let k = 0; k < 2 * CHUNK; k += AT_ONCE) {
         const ids = Array.from({ length: AT_ONCE }, (_, more) => `${name}.${k + more}`)
         await page.evaluate((ids) => {
           window.fake.remote((items) => [...items.slice(0, 10), ...ids.map((id) => ({ ...items[0]!, id, text: id })), ...items.slice(10)])
@@ -134,7 +134,7 @@ describe('UI 3 a long list in sections', { timeout: TEST_MS }, () => {
     await expect.poll(() => page.evaluate(() => document.activeElement?.closest<HTMLElement>('[data-item]')?.dataset['item'])).toBe('m.30')
   })
 
-  test('a row can be moved across a section boundary by keyboard and by mouse, and keeps the focus', async () => {
+  test('a row can be moved across a chunk boundary by keyboard and by mouse, and keeps the focus', async () => {
     await renderAllRows(page)
     const order = () =>
       page.evaluate(() => [...document.querySelectorAll<HTMLElement>('[data-item]')].slice(44, 56).map((row) => row.dataset['item']))

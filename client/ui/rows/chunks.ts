@@ -1,46 +1,46 @@
 /**
- * Divides a long list into sections. Browsers check every child of a list before each frame, which is too slow with thousands, so
- * consecutive rows share a wrapper element. A row stays in its section while the order is unchanged. A row that moves to another section is
+ * Divides a long list into chunks. Browsers check every child of a list before each frame, which is too slow with thousands, so
+ * consecutive rows share a wrapper element. A row stays in its chunk while the order is unchanged. A row that moves to another chunk is
  * recreated there.
  */
 import { diffRows } from './diff.ts'
 import type { ItemId } from '../../view.ts'
 
-/** The number of rows in a new section. A section that grows beyond twice this is split. */
-export const SECTION = 50
+/** The number of rows in a new chunk. A chunk that grows beyond twice this is split. */
+export const CHUNK = 50
 
 interface RowEntry {
   readonly id: ItemId
 }
 
-export interface Section<E> {
+export interface Chunk<E> {
   /** Item ids never begin with a space. */
-  readonly id: ` section ${number}`
+  readonly id: ` chunk ${number}`
   readonly rows: readonly E[]
 }
 
-/** A section being built. `home`: the index of the existing section that it continues, or null for a new one. */
+/** A chunk being built. `home`: the index of the existing chunk that it continues, or null for a new one. */
 interface Draft<E> {
   home: number | null
   readonly rows: E[]
 }
 
-export class Sections<E extends RowEntry> {
+export class Chunks<E extends RowEntry> {
   #rows: readonly E[] = []
-  #sections: readonly Section<E>[] = []
+  #chunks: readonly Chunk<E>[] = []
   #nextId = 0
 
   /**
-   * Divides rows into sections, reusing the objects of unchanged ones. When a section is split, the part with the row `held()` keeps its
+   * Divides rows into chunks, reusing the objects of unchanged ones. When a chunk is split, the part with the row `held()` keeps its
    * DOM elements, because the user may be about to click or type there. Call it from a $derived.
    */
-  of(rows: readonly E[], held: () => ItemId | null): readonly Section<E>[] {
+  of(rows: readonly E[], held: () => ItemId | null): readonly Chunk<E>[] {
     const before = this.#rows
     const { head, tail } = diffRows(before, rows)
     this.#rows = rows
-    if (head === rows.length && head === before.length) return this.#sections
-    // Only the sections with changed rows, or with the rows next to those, can change.
-    const all = this.#sections
+    if (head === rows.length && head === before.length) return this.#chunks
+    // Only the chunks with changed rows, or with the rows next to those, can change.
+    const all = this.#chunks
     let [from, start] = [0, 0]
     while (from < all.length && start + all[from]!.rows.length < head) start += all[from++]!.rows.length
     let [to, rest] = [all.length, 0]
@@ -48,34 +48,34 @@ export class Sections<E extends RowEntry> {
     const [was, changed] = [all.slice(from, to), rows.slice(start, rows.length - rest)]
     const drafts = draft(changed, homesOf(changed, was), was)
     const now = drafts.flatMap(({ home, rows }) => this.#divide(home === null ? null : was[home]!, rows, held))
-    return (this.#sections = all.toSpliced(from, to - from, ...now))
+    return (this.#chunks = all.toSpliced(from, to - from, ...now))
   }
 
-  #divide(was: Section<E> | null, rows: readonly E[], held: () => ItemId | null): readonly Section<E>[] {
-    if (rows.length <= 2 * SECTION) return [was === null ? this.#make(rows) : reuseSection(was, rows)]
-    const count = Math.floor(rows.length / SECTION)
+  #divide(was: Chunk<E> | null, rows: readonly E[], held: () => ItemId | null): readonly Chunk<E>[] {
+    if (rows.length <= 2 * CHUNK) return [was === null ? this.#make(rows) : reuseChunk(was, rows)]
+    const count = Math.floor(rows.length / CHUNK)
     const size = Math.ceil(rows.length / count)
     const pieces = Array.from({ length: count }, (_, k) => rows.slice(k * size, (k + 1) * size))
     const id = was === null ? null : held()
     const survivor = pieces.find((piece) => piece.some((row) => row.id === id)) ?? pieces[0]!
-    return pieces.map((piece) => (piece === survivor && was !== null ? reuseSection(was, piece) : this.#make(piece)))
+    return pieces.map((piece) => (piece === survivor && was !== null ? reuseChunk(was, piece) : this.#make(piece)))
   }
 
-  #make(rows: readonly E[]): Section<E> {
-    return { id: ` section ${this.#nextId++}`, rows }
+  #make(rows: readonly E[]): Chunk<E> {
+    return { id: ` chunk ${this.#nextId++}`, rows }
   }
 }
 
-function reuseSection<E>(was: Section<E>, rows: readonly E[]): Section<E> {
+function reuseChunk<E>(was: Chunk<E>, rows: readonly E[]): Chunk<E> {
   const isSame = was.rows.length === rows.length && rows.every((row, at) => row === was.rows[at])
   return isSame ? was : { id: was.id, rows }
 }
 
-/** Assigns rows to sections. New and moved rows join the section around them, or an adjacent one that has space. */
+/** Assigns rows to chunks. New and moved rows join the chunk around them, or an adjacent one that has space. */
 function draft<E extends RowEntry>(
   rows: readonly E[],
   homes: readonly (number | null)[],
-  sections: readonly Section<E>[],
+  chunks: readonly Chunk<E>[],
 ): readonly Draft<E>[] {
   const parts: Draft<E>[] = []
   const ahead = homesAhead(homes)
@@ -83,7 +83,7 @@ function draft<E extends RowEntry>(
   for (let at = 0; at < rows.length; at++) {
     const home = homes[at]!
     const isWithin: boolean = open !== null && open.home !== null && open.home === (home ?? ahead[at])
-    const hasSpace: boolean = open !== null && (home === null ? open.rows.length < SECTION : canMerge(open, sections[home]!))
+    const hasSpace: boolean = open !== null && (home === null ? open.rows.length < CHUNK : canMerge(open, chunks[home]!))
     if (!isWithin && !hasSpace) parts.push((open = { home: null, rows: [] }))
     if (home !== null) open!.home = home
     open!.rows.push(rows[at]!)
@@ -91,7 +91,7 @@ function draft<E extends RowEntry>(
   return parts
 }
 
-/** For each position, the section of the next row that keeps its section. */
+/** For each position, the chunk of the next row that keeps its chunk. */
 function homesAhead(homes: readonly (number | null)[]): readonly (number | null)[] {
   const ahead: (number | null)[] = []
   let next: number | null = null
@@ -99,18 +99,18 @@ function homesAhead(homes: readonly (number | null)[]): readonly (number | null)
   return ahead
 }
 
-/** True if the new rows before this section fit into it. */
-function canMerge<E>({ home, rows }: Draft<E>, section: Section<E>): boolean {
-  return home === null && rows.length + section.rows.length <= SECTION
+/** True if the new rows before this chunk fit into it. */
+function canMerge<E>({ home, rows }: Draft<E>, chunk: Chunk<E>): boolean {
+  return home === null && rows.length + chunk.rows.length <= CHUNK
 }
 
 /**
- * For each row, the index of its current section if it can stay there. Null for new and moved rows. As few rows as possible count as
+ * For each row, the index of its current chunk if it can stay there. Null for new and moved rows. As few rows as possible count as
  * moved.
  */
-function homesOf<E extends RowEntry>(rows: readonly E[], sections: readonly Section<E>[]): readonly (number | null)[] {
-  const before = sections.flatMap(({ rows }) => rows)
-  const home = sections.flatMap(({ rows }, at) => rows.map(() => at))
+function homesOf<E extends RowEntry>(rows: readonly E[], chunks: readonly Chunk<E>[]): readonly (number | null)[] {
+  const before = chunks.flatMap(({ rows }) => rows)
+  const home = chunks.flatMap(({ rows }, at) => rows.map(() => at))
   const least = Math.min(rows.length, before.length)
   // Usually nearly all rows stay. Checking that from both ends is faster than a search.
   let head = 0
