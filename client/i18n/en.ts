@@ -588,6 +588,16 @@ export const en = {
     useMineOf: (text: string) => `Use my version: “${text}”`,
     changedSame: (who: string, mine: string) => `${who} changed the same text. Yours: “${mine}”`,
   },
+  sections: {
+    toHeading: 'Convert to heading',
+    toItem: 'Convert to item',
+    collapse: 'Collapse section',
+    expand: 'Expand section',
+    count: (done: number, all: number) => `${number(done)} of ${number(all)}`,
+    countInFull: (done: number, all: number) => `${number(done)} of ${plural(all, 'item')} done`,
+    empty: 'No items',
+    place: (text: string, at: number, of: number, section: string) => `${text}, ${at} of ${of} in ${section}.`,
+  },
   /** Takes (claims on items). The wording must suit both tasks and shopping. */
   taking: {
     take: 'I’m on it',
@@ -766,6 +776,8 @@ export const en = {
     doneOrNot: 'Tick or untick',
     move: 'Move it',
     toTopOrEnd: 'Move to top or end',
+    fold: 'Collapse or expand a section',
+    convert: 'Convert to heading or item',
     take: 'I’m on it, or unassign',
     delete: 'Delete',
     actions: 'Actions',
