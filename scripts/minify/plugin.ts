@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { minify } from '@swc/core'
+import { minify, type TerserMangleOptions } from '@swc/core'
 import type { Plugin } from 'vite'
 import { LIMITS, TIMES } from '../../shared/limits.ts'
 import { internalNames } from './internal-names.ts'
@@ -39,8 +39,26 @@ export function minifyBundle({ interfaces, emptied }: MinifyOptions): Plugin {
         if (chunk.type !== 'chunk') continue
         const code = withoutUnusedMethods(chunk.code, emptied)
         const props = { regex: `^(${internalNames(code, reserved).join('|')})$` }
-        chunk.code = (await minify(code, { module: true, ecma: 2022, compress: COMPRESS, mangle: { props } })).code
+        chunk.code = await compress(code, { props })
       }
     },
   }
+}
+
+/** A Vite plugin for the page's chunks. It only compresses with SWC, because a method of one chunk may be called from any other. */
+export function minifyChunks(): Plugin {
+  return {
+    name: 'minify-chunks',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      async handler(_, bundle) {
+        for (const chunk of Object.values(bundle)) if (chunk.type === 'chunk') chunk.code = await compress(chunk.code, {})
+      },
+    },
+  }
+}
+
+async function compress(code: string, mangle: TerserMangleOptions): Promise<string> {
+  return (await minify(code, { module: true, ecma: 2022, compress: COMPRESS, mangle })).code
 }

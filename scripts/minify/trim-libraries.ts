@@ -2,7 +2,7 @@ import type { Plugin } from 'vite'
 
 type Cut = readonly [file: RegExp, code: RegExp, replacement: string]
 
-/** Parts of libraries that tree shaking keeps, although no room needs them. */
+/** Parts of libraries that tree shaking keeps, although nothing here needs them. */
 const CUTS: readonly Cut[] = [
   // The messages for arguments that only a bug here could pass. The checks stay.
   [/@(?:noble|msgpack)/, /(throw new \w*Error)\((?:[^;'`]|'[^']*'|`[^`]*`)*\);/g, '$1();'],
