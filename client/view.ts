@@ -233,11 +233,17 @@ export type Toast = { readonly id: ToastId } & (
   | { readonly is: 'nothing-to-undo' | 'nothing-to-redo'; readonly hadNoEffect?: true }
   /** The items that Undo or Redo would restore exceed the list's item limit. */
   | { readonly is: 'full' }
+  | { readonly is: 'already-sorted' }
+  /** A member runs an older build, so the list cannot have headings, be sorted or have its suggestions cleared. */
+  | { readonly is: 'older-member' }
+  /** The code for an action could not be loaded. */
+  | { readonly is: 'not-loaded' }
 )
 
 /** What one action did. */
 export type StepSummary =
-  | { readonly is: 'deleted' | 'brought-back'; readonly text: string }
+  | { readonly is: 'deleted' | 'brought-back'; readonly text: string; readonly heading?: true }
+  | { readonly is: 'sorted' }
   | { readonly is: 'deleted-done' | 'unticked'; readonly count: number }
   | AddSummary
   | { readonly is: 'undone' | 'redone' }
@@ -262,7 +268,7 @@ export type Author = Person | 'me' | null
 export type LeftItem =
   | { readonly why: 'full' | 'too-long' }
   | {
-      readonly why: Exclude<ActivityEntry['did'], 'added'> | 'restored'
+      readonly why: Exclude<ActivityEntry['did'], 'added' | 'sorted'> | 'restored'
       readonly id: ItemId
       readonly text: string
       readonly by: Author
@@ -610,11 +616,12 @@ export interface ActivityEntry {
   readonly number: number
   /** Null if unknown. */
   readonly by: Person | null
-  readonly did: 'added' | 'edited' | 'finished' | 'reopened' | 'moved' | 'took' | 'returned' | 'deleted' | 'renamed'
-  /** Null for the list's name. */
+  readonly did: 'added' | 'edited' | 'finished' | 'reopened' | 'moved' | 'took' | 'returned' | 'deleted' | 'renamed' | 'sorted'
+  /** Null for a change to the whole list. */
   readonly item: string | null
-  /** The item's text, or the list's new name. */
+  /** The item's text, or the list's new name. Empty for `sorted`. */
   readonly what: string
+  readonly heading?: true
 }
 
 /** An item that is about to be added. */
@@ -623,6 +630,8 @@ export interface NewItem {
   readonly done: boolean
   /** Set for a heading, whose `text` is without the colon or hash sign that marked it. */
   readonly heading?: true
+  /** A heading. The item goes to the end of its section instead of the place that the action names, unless the heading is gone. */
+  readonly section?: ItemId
 }
 
 /** What typed, pasted or imported lines do to the list, by the rule in ui/list/duplicates.ts. */

@@ -72,6 +72,7 @@ export class StepOutcome {
         return count > 0 ? { ...summary, count } : { is: 'not-unticked' }
       case 'deleted':
       case 'brought-back':
+      case 'sorted':
         return count > 0 ? summary : null
       case 'added':
         return {

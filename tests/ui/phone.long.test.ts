@@ -86,6 +86,7 @@ test('the list menu has the common actions, and its Settings submenu switches th
     'Hide 4 done',
     'Untick 4 done',
     'Delete 4 done',
+    'Sort A to Z',
     'Copy as text',
     'Import…',
     'More…',

@@ -5,6 +5,7 @@ import type { MenuEntry } from './Menu.svelte'
 import { copyText, narrow } from '../browser/clipboard-and-files.ts'
 import { languageEntry, themeEntry } from './setting-entries.ts'
 import { settings } from '../settings.svelte.ts'
+import { language } from '../../i18n/language.svelte.ts'
 import { asMessage } from '../../text/message.ts'
 import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
@@ -105,6 +106,7 @@ export function listMenu(view: View, controls: Controls, actions: ListMenuAction
       ? { is: 'act', label: ALL_DONE.showSo(controls.hiddenCount), act: () => controls.showDone() }
       : { is: 'act', label: ALL_DONE.hideSo(done), off: done === 0, act: () => controls.hideDone() },
     ...(done > 0 && can ? allDoneEntries(done, controls) : []),
+    { is: 'act', label: GENERAL.sort, off: !can, act: () => controls.action({ do: 'sort', locale: sortLocale() }) },
     { is: 'line' },
     { is: 'act', label: IMPORT_EXPORT.copyAsText, act: () => void copyAll(view, controls) },
     { is: 'act', label: `${IMPORT_EXPORT.bringIn}…`, off: !can, act: () => controls.openImport(null) },
@@ -150,6 +152,11 @@ function notificationsEntry(controls: Controls): MenuEntry {
     if (permission === 'denied') controls.showToast(GENERAL.notificationsBlocked)
   }
   return { is: 'switch', label: GENERAL.notifyMe, chosen, act: () => void toggle() }
+}
+
+/** Unless the user chose a language, the browser's decides, also if the page has no dictionary for it. */
+function sortLocale(): string {
+  return language.choice === 'browser' ? navigator.language : language.code
 }
 
 function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {

@@ -30,13 +30,14 @@
     <input type="search" dir="auto" aria-label={DELETED.search} placeholder={DELETED.search} bind:value={query} />
   {/if}
   <ul aria-label={DELETED.title}>
-    {#each found as { id, text, by, at } (id)}
+    {#each found as { id, text, heading, by, at } (id)}
       <li>
         <span class="flag"
           >{#if by !== null}<Flag flag={by.flag} size={16} />{/if}</span
         >
         <span class="text">
           <span dir="auto" translate="no">{text}</span>
+          {#if heading}<small>{DELETED.heading}</small>{/if}
           <small><UserText words={deletedByText({ by, at }, Date.now())} /></small>
         </span>
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>

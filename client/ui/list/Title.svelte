@@ -56,6 +56,7 @@
   let opener = $state<HTMLElement | null>(null)
 
   let missedChanges = $derived(controls.offline.missedChanges)
+  let total = $derived(controls.index.of(items).itemCount)
   let done = $derived(controls.index.of(items).doneCount)
   let waiting = $derived(controls.index.of(items).pending)
   const late = deadlinePassed(() =>
@@ -143,11 +144,11 @@
 <p class="about">
   {#if instead !== null}
     <span class="sea copying"><UserText words={instead} /></span>
-  {:else if items.length === 0}
+  {:else if total === 0}
     <span>{GENERAL.nothingYet}</span>
   {:else}
-    <span>{count(items.length, 'item')}</span>
-    {#if done === items.length}
+    <span>{count(total, 'item')}</span>
+    {#if done === total}
       <span>{GENERAL.allDone}</span>
     {:else if done > 0}
       <span>{ALL_DONE.count(done)}</span>

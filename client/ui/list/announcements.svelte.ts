@@ -21,14 +21,16 @@ const EVENT_TEXTS = textsOf('deeds')
 export function describeActivity(activity: readonly ActivityEntry[], me: PersonId): string {
   const groups = new Map<string, ActivityEntry[]>()
   for (const one of activity) {
-    const key = JSON.stringify([one.by?.id ?? null, one.did])
+    // Headings are named one by one, because they do not count as items.
+    const key = JSON.stringify([one.by?.id ?? null, one.did, one.heading && one.item])
     groups.set(key, [...(groups.get(key) ?? []), one])
   }
   return [...groups.values()]
     .map(([first, ...more]) => {
       const who = first!.by === null ? GENERAL.somebody : first!.by.id === me ? null : withoutIsolates(nameOf(first!.by))
-      const what = more.length === 0 || first!.did === 'renamed' ? short([first!, ...more].at(-1)!.what) : count(more.length + 1, 'item')
-      return EVENT_TEXTS.says(who, first!.did, what)
+      const { did, what, heading } = more.at(-1) ?? first!
+      if (did === 'sorted') return EVENT_TEXTS.says(who, did, EVENT_TEXTS.theList)
+      return EVENT_TEXTS.says(who, did, more.length === 0 || did === 'renamed' || heading ? short(what) : count(more.length + 1, 'item'))
     })
     .join(GENERAL.space)
 }

@@ -31,7 +31,7 @@ export interface LocalToast {
 export type SheetName = 'share' | 'keys' | 'forget' | 'name' | 'go-on' | 'bring-in' | 'save' | 'deleted' | 'history' | 'language'
 
 /** The actions of `Controls.action` that add, remove or move rows. The user's own changes are never held back. */
-const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'again', 'send-again', 'delete-done'])
+const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'again', 'send-again', 'delete-done', 'sort'])
 
 export class Controls extends RowEditing {
   readonly announcer = new Announcer()

@@ -7,6 +7,7 @@ export class ItemIndex {
   readonly #byId = new Map<ItemId, Item>()
   readonly #pending = new Set<Item>()
   #doneCount = 0
+  #itemCount = 0
 
   /** Updates the index to this version of the list. */
   of(items: readonly Item[]): this {
@@ -17,17 +18,24 @@ export class ItemIndex {
       this.#byId.delete(item.id)
       this.#pending.delete(item)
       if (item.done) this.#doneCount--
+      if (!item.heading) this.#itemCount--
     }
     for (const item of added) {
       this.#byId.set(item.id, item)
       if (item.standing.is === 'pending') this.#pending.add(item)
       if (item.done) this.#doneCount++
+      if (!item.heading) this.#itemCount++
     }
     return this
   }
 
   get(id: ItemId): Item | undefined {
     return this.#byId.get(id)
+  }
+
+  /** Headings do not count. */
+  get itemCount(): number {
+    return this.#itemCount
   }
 
   get doneCount(): number {

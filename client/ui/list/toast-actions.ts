@@ -29,7 +29,7 @@ function buttonsOf(toast: Toast | StepSummary | FailedStep, id: ToastId, control
   if (is === 'renamed') return [button(ITEM.useMine, { do: 'rename', name: toast.mine })]
   if (is === 'left-alone') return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
   if (is === 'added') return [...duplicateButtons(toast, controls), ...(toast.count > 0 || toast.untick?.length ? [undo] : [])]
-  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'brought-back' ? [undo] : []
+  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'brought-back' || is === 'sorted' ? [undo] : []
 }
 
 /** Offers to add the skipped lines, or else to show the unticked item, which may be off screen. */

@@ -3,7 +3,7 @@ import { textsOf } from '../../i18n/language.svelte.ts'
 import { charactersFrom } from '../../text/graphemes.ts'
 import type { SizeFailure } from '../../text/size.ts'
 import type { Item, Person, EditRefusal, Stored, Toast, Typist } from '../../view.ts'
-import { nameOf, sentences, short, authorName } from './general.ts'
+import { nameOf, sentences, short, authorName, GENERAL } from './general.ts'
 import { leftAloneText, phrases, summaryPhrases } from './outcomes.ts'
 import { releasedText, TAKING } from './taking.ts'
 import { isolate } from './user-text.ts'
@@ -71,6 +71,7 @@ export function toastText(toast: Toast): string {
     case 'deleted-done':
     case 'unticked':
     case 'added':
+    case 'sorted':
     case 'undone':
     case 'redone':
       return phrases(summaryPhrases(toast))
@@ -88,6 +89,11 @@ export function toastText(toast: Toast): string {
       return TOASTS.unsure(toast.count)
     case 'full':
       return ITEM.isFull(ITEMS_MAX)
+    case 'already-sorted':
+    case 'older-member':
+      return TOASTS[toast.is]
+    case 'not-loaded':
+      return GENERAL.partIsGone
     case 'nothing-to-undo':
     case 'nothing-to-redo':
       return phrases([TOASTS[toast.is], toast.hadNoEffect ? TOASTS.hadNoEffect : ''])

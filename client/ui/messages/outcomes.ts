@@ -20,7 +20,7 @@ export function phrases(all: readonly string[]): string {
 export function summaryPhrases(summary: StepSummary | FailedStep): readonly string[] {
   switch (summary.is) {
     case 'deleted':
-      return [TOASTS.deleted(isolate(short(summary.text)))]
+      return [TOASTS[summary.heading ? 'deletedHeading' : 'deleted'](isolate(short(summary.text)))]
     case 'brought-back':
       return [TOASTS.broughtBack(isolate(short(summary.text)))]
     case 'deleted-done':
@@ -29,6 +29,7 @@ export function summaryPhrases(summary: StepSummary | FailedStep): readonly stri
       return [TOASTS.unticked(summary.count)]
     case 'added':
       return addedPhrases(summary)
+    case 'sorted':
     case 'undone':
     case 'redone':
     case 'not-undone':
