@@ -93,12 +93,14 @@ export const PAST_LEVEL = 4
 export const CONDITION_LEVEL = 5
 /** From this level on, a list records the conflicts between its clusters. */
 export const CONFLICT_LEVEL = 5
+/** From this level on, a list can have headings, be sorted, and have its suggestions cleared. */
+export const SECTION_LEVEL = 6
 /**
  * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level 4 added takes and
- * history. Level 5 added recorded conflicts and conditional commands.
+ * history. Level 5 added recorded conflicts and conditional commands. Level 6 added sections, sorting and clearing suggestions.
  */
-export const LEVELS = { min: 1, max: 5 } as const
-/** A list rises above this level only when it has a conflict to record, so that older builds can still join most lists (C32). */
+export const LEVELS = { min: 1, max: 6 } as const
+/** A list rises above this level only for a command that needs it, so that older builds can still join most lists (C32). */
 export const EAGER_LEVEL = 4
 const DAY = 24 * 60 * 60 * 1_000
 /** From which level on client sessions expire, how many a list remembers, and the log time after which it forgets an unused one. */

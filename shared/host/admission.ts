@@ -131,17 +131,12 @@ export class Admission {
     if (last === 0 && sessionCreatedAt(session) > time) return { session, seq, reason: 'not-leader', expected: seq }
     if (seq > last + 1) return { session, seq, reason: 'gap', expected: last + 1 }
     if (isBehind) return { session, seq, reason: 'busy', expected: seq }
-    if (this.#awaitsLevel(node, bytes)) {
-      this.#neededLevel = this.#replica.onDemand!.levels.max
-      return { session, seq, reason: 'busy', expected: seq }
-    }
-    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }
-    return null
-  }
-
-  #awaitsLevel(node: RaftNode, bytes: Uint8Array): boolean {
+    if (this.#replica.isValid(bytes)) return null
     const { onDemand } = this.#replica
-    return onDemand !== undefined && !this.#replica.isValid(bytes) && onDemand.isNeededBy(bytes, commonLevel(node, onDemand.levels))
+    const needed = onDemand?.levelNeededBy(bytes) ?? 0
+    const awaitsLevel = needed > 0 && needed <= commonLevel(node, onDemand!.levels)
+    if (awaitsLevel) this.#neededLevel = Math.max(this.#neededLevel, needed)
+    return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }
 
   /** The entries for a command. None if it must wait for a level. */

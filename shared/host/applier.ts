@@ -95,7 +95,7 @@ export class LogMarks {
    */
   #raiseLevel(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
     if (isChangeInFlight(node)) return null
-    const common = Math.min(commonLevel(node, levels), needed > 0 ? Infinity : (onDemand?.eagerLevel ?? Infinity))
+    const common = Math.min(commonLevel(node, levels), Math.max(needed, onDemand?.eagerLevel ?? Infinity))
     // With leader execution, a newer leader raises the level at once, and older members are asked to reload.
     const next = completing === undefined ? common : joinLevels(level, joinLevels(levels.max, needed))
     if (next <= level || next <= this.#level) return null

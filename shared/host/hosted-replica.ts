@@ -25,8 +25,8 @@ export interface ReplicaSettings {
 export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
-  /** True if a command that is invalid now would be valid at `level`, and cannot be expressed at a lower one. */
-  isNeededBy(bytes: Uint8Array, level: number): boolean
+  /** The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or not at all. */
+  levelNeededBy(bytes: Uint8Array): number
 }
 
 export interface PendingCommand {

@@ -34,6 +34,9 @@ function fullLabel(command: Command): string {
     case 'take':
       return command.taken ? 'take' : 'give back'
     case 'move':
+    case 'convert':
+    case 'sort':
+    case 'clear':
     case 'delete':
     case 'restore':
     case 'skip':

@@ -1,12 +1,12 @@
 /** The replica of a list in one tab. It also reports applied commands and unions to the page. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
-import { CONDITION_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, CONFLICT_LEVEL, SECTION_LEVEL } from '../limits.ts'
 import {
   commandId,
-  COMMANDS,
   forLevel,
   itemsOf,
+  levelOf,
   sessionOf,
   type Command,
   type CommandId,
@@ -65,8 +65,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     this.#machine = machine
     this.#applied = applied
     this.#united = united
-    const isNeededBy = (bytes: Uint8Array, level: number): boolean => this.#unionIn(bytes, level)?.conflicts !== undefined
-    this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, isNeededBy }
+    this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, levelNeededBy: (bytes) => this.#levelNeededBy(bytes) }
   }
 
   /** The agreed list. Callers may read or clone it, but must not apply commands to it. */
@@ -95,19 +94,27 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   /** Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level. */
   override reworded(bytes: Uint8Array): Uint8Array | null {
-    const older = this.read(bytes) === null ? this.#downgraded(bytes) : null
-    return older === null ? null : packCommand(older)
+    const command = this.read(bytes) === null ? this.readOwn(bytes) : null
+    const older = command === null ? null : withoutSection(command)
+    return older === null || levelOf(older) > this.level ? null : packCommand(forLevel(this.level, older))
   }
 
-  /** Reads a command of this page. Its tab may have moved here from a cluster at a higher level. */
+  /** Reads a command of this page. Its tab may have moved here from a cluster at a higher level, or the list has yet to rise for it. */
   readOwn(bytes: Uint8Array): Command | null {
-    return this.read(bytes) ?? this.#downgraded(bytes)
+    const current = this.read(bytes)
+    if (current !== null) return current
+    const command = this.read(bytes, this.levels.max)
+    if (command === null) return null
+    return levelOf(command) <= this.level || levelOf(command) === SECTION_LEVEL ? forLevel(this.level, command) : null
   }
 
-  #downgraded(bytes: Uint8Array): Command | null {
-    const unpacked = this.#unpack(bytes)
-    const parsed = unpacked.ok ? parseCommand(unpacked.value, this.levels.max) : null
-    return parsed?.ok === true && COMMANDS[parsed.value.type].since <= this.level ? forLevel(this.level, parsed.value) : null
+  /** See `OnDemand`. */
+  #levelNeededBy(bytes: Uint8Array): number {
+    const command = this.read(bytes, SECTION_LEVEL)
+    if (command !== null) return levelOf(command) === SECTION_LEVEL ? SECTION_LEVEL : 0
+    const union = this.#unionIn(bytes, CONFLICT_LEVEL)
+    if (union !== null) return union.conflicts === undefined ? 0 : CONFLICT_LEVEL
+    return this.#unionIn(bytes, SECTION_LEVEL) === null ? 0 : SECTION_LEVEL
   }
 
   override needsCheck(bytes: Uint8Array): boolean {
@@ -122,7 +129,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
       const command = this.readOwn(bytes)
       if (command === null) return { header, bytes }
       if (!conditionsHold((clone ?? this.agreed).order, command)) return { header, bytes: SKIP }
-      clone?.apply(this.level, command, { id: commandId(header.session, header.seq) })
+      clone?.apply(Math.max(this.level, levelOf(command)), command, { id: commandId(header.session, header.seq) })
       return { header, bytes: command.if === undefined ? bytes : packCommand(withoutConditions(command)) }
     })
   }
@@ -138,11 +145,11 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return session !== by && this.lastSeq(session) < seq && !this.isExpired(session)
   }
 
-  /** Parses a command at the current level. Null if the bytes are not a valid command. */
-  read(bytes: Uint8Array): Command | null {
+  /** Parses a command at a level. Null if the bytes are not a valid command. */
+  read(bytes: Uint8Array, level = this.level): Command | null {
     const unpacked = this.#unpack(bytes)
     if (!unpacked.ok) return null
-    const parsed = parseCommand(unpacked.value, this.level)
+    const parsed = parseCommand(unpacked.value, level)
     return parsed.ok ? parsed.value : null
   }
 
@@ -196,6 +203,13 @@ export class ListReplica extends HostedReplica<CommandResult> {
     if (now !== item) this.#edits.add(item.id, { revision: now.revision, by: id, before: item.text, after: now.text })
     return { text: item.text, by: missing.length === 0 ? [by] : missing }
   }
+}
+
+/** A list below level 6 has no headings, so an item needs no section there. */
+function withoutSection(command: Command): Command {
+  if (command.type !== 'add' && command.type !== 'move') return command
+  const { section: _, ...rest } = command
+  return rest
 }
 
 interface Before {

@@ -1,5 +1,5 @@
 /** The commands of a list and their results. The log decides the order of commands. */
-import { CONDITION_LEVEL, PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, PAST_LEVEL, SECTION_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../limits.ts'
 
 /** `<session>.<seq>` of a command. An added item has the id of its command, so the id is known before the command is agreed. */
 export type CommandId = string
@@ -9,6 +9,12 @@ export type ItemId = CommandId
 export type Anchor = ItemId | null
 
 export const END = 'end'
+
+/**
+ * The section in which an item is to be placed: the id of its heading, or null for the items above the first heading. If the anchor is not
+ * in that section, the item goes to the section's end. A heading that was deleted or converted stands for the section that contains it.
+ */
+type Section = ItemId | null
 
 /**
  * Makes a command an undo or a redo. It applies only while the value is still the one that command `from` set. Afterwards the value counts
@@ -34,7 +40,15 @@ export interface Condition {
 export type Command = Untimed & { readonly at?: Minutes; readonly if?: readonly Condition[] }
 
 type Untimed =
-  | { readonly type: 'add'; readonly after: Anchor; readonly text: string }
+  /** `cleared` is for unions: the item is not suggested, as after a `clear`. */
+  | {
+      readonly type: 'add'
+      readonly after: Anchor
+      readonly text: string
+      readonly heading?: true
+      readonly section?: Section
+      readonly cleared?: true
+    }
   /**
    * `revision` is the revision that the user edited, and `was` is its text. If others have changed the text since, the words of both stay.
    * Without `was`, as below level 3, the last edit in the log wins.
@@ -48,7 +62,34 @@ type Untimed =
       readonly back?: Back
     }
   | { readonly type: 'check'; readonly id: ItemId; readonly done: boolean; readonly back?: Back }
-  | { readonly type: 'move'; readonly id: ItemId; readonly after: Anchor; readonly back?: Back }
+  /**
+   * A heading moves with its section, to the end of the section that contains the anchor, so no item changes section. With `alone`, which
+   * unions use, it moves like an item.
+   */
+  | {
+      readonly type: 'move'
+      readonly id: ItemId
+      readonly after: Anchor
+      readonly section?: Section
+      readonly alone?: true
+      readonly back?: Back
+    }
+  /**
+   * Turns an item into a heading, which is neither done nor taken, or back. `wasDone` and `wasTaken` give the item back its tick and its
+   * last take. Open, done and heading are one value with one setter, so a conversion and a tick cannot undo each other.
+   */
+  | {
+      readonly type: 'convert'
+      readonly id: ItemId
+      readonly heading: boolean
+      readonly wasDone?: true
+      readonly wasTaken?: true
+      readonly back?: Back
+    }
+  /** Reorders items within their sections. See sort.ts. */
+  | { readonly type: 'sort'; readonly salt: number; readonly keys: Uint8Array; readonly back?: Back }
+  /** Excludes all items that the list has, including deleted ones, from suggestions. It cannot be undone. */
+  | { readonly type: 'clear' }
   /** `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. */
   | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true }
   | { readonly type: 'restore'; readonly id: ItemId; readonly back?: Back }
@@ -64,9 +105,9 @@ type Untimed =
 
 /**
  * The values that can be undone independently, each of which records the command that set it last: five properties of an item, and the
- * list's name.
+ * list's name and sort order.
  */
-export type Settable = 'text' | 'done' | 'place' | 'presence' | 'holder' | 'name'
+export type Settable = 'text' | 'done' | 'place' | 'presence' | 'holder' | 'name' | 'order'
 
 /** The names of a command's fields, apart from `type`, `at` and `if`. */
 type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at' | 'if'>[] : never
@@ -74,7 +115,7 @@ type FieldsOf<C> = C extends Command ? readonly Exclude<keyof C, 'type' | 'at' |
 interface CommandKind<C extends Command> {
   /** The level that introduced it. At lower levels it is unknown, even to new builds. */
   readonly since: number
-  /** The value that the command sets. Null if it only adds. Undo, last-writer tracking and was-applied.ts derive from this. */
+  /** The value that the command sets. Null if it sets none. Undo, last-writer tracking and was-applied.ts derive from this. */
   readonly sets: Settable | null
   readonly fields: FieldsOf<C>
   /** Fields that came with a later level than the command. Below it they are unknown. */
@@ -83,10 +124,13 @@ interface CommandKind<C extends Command> {
 
 /** The schema of every command: its level, fields and the value that it sets. list.ts applies commands, undo.ts inverts them. */
 export const COMMANDS = {
-  add: { since: 1, sets: null, fields: ['after', 'text'] },
+  add: { since: 1, sets: null, fields: ['after', 'text', 'heading', 'section', 'cleared'], later: { heading: SECTION_LEVEL, section: SECTION_LEVEL, cleared: SECTION_LEVEL } },
   edit: { since: 1, sets: 'text', fields: ['id', 'revision', 'was', 'text', 'back'], later: { was: UNION_LEVEL } },
   check: { since: 1, sets: 'done', fields: ['id', 'done', 'back'] },
-  move: { since: 1, sets: 'place', fields: ['id', 'after', 'back'] },
+  move: { since: 1, sets: 'place', fields: ['id', 'after', 'section', 'alone', 'back'], later: { section: SECTION_LEVEL, alone: SECTION_LEVEL } },
+  convert: { since: SECTION_LEVEL, sets: 'done', fields: ['id', 'heading', 'wasDone', 'wasTaken', 'back'] },
+  sort: { since: SECTION_LEVEL, sets: 'order', fields: ['salt', 'keys', 'back'] },
+  clear: { since: SECTION_LEVEL, sets: null, fields: [] },
   delete: { since: 1, sets: 'presence', fields: ['id', 'back', 'untouched'] },
   restore: { since: 1, sets: 'presence', fields: ['id', 'back'] },
   take: { since: TAKE_LEVEL, sets: 'holder', fields: ['id', 'taken', 'from', 'back'] },
@@ -103,12 +147,23 @@ export function laterFields(type: Command['type']): Readonly<Record<string, numb
 /** The items that must exist before this command can be applied. */
 export function itemsOf(command: Command): readonly ItemId[] {
   const after = 'after' in command && command.after !== null && command.after !== END ? [command.after] : []
-  const others = [...after, ...(command.if ?? []).map(({ id }) => id)]
+  const section = 'section' in command && typeof command.section === 'string' ? [command.section] : []
+  const others = [...after, ...section, ...(command.if ?? []).map(({ id }) => id)]
   return 'id' in command ? [command.id, ...others] : others
 }
 
-/** The command without the fields that this level does not know. Its conditions stay, because its sender then checks them (C31). */
+/** The lowest level that can express the command. Later fields below level 6 do not count, because a command works without them. */
+export function levelOf(command: Command): number {
+  const later = laterFields(command.type)
+  return Object.keys(command).some((field) => later[field] === SECTION_LEVEL) ? SECTION_LEVEL : COMMANDS[command.type].since
+}
+
+/**
+ * The command without the fields that this level does not know. Its conditions stay, because its sender then checks them (C31). A command
+ * of level 6 stays whole, because the list rises for it (C32).
+ */
 export function forLevel(level: number, command: Command): Command {
+  if (levelOf(command) === SECTION_LEVEL) return command
   const later = laterFields(command.type)
   const fields = Object.entries(command).filter(([field]) => field === 'if' || (later[field] ?? 0) <= level)
   return Object.fromEntries(fields) as unknown as Command
@@ -123,7 +178,7 @@ export type Refusal =
   | 'too-long'
   /** The list has LIMITS.items items. */
   | 'full'
-  /** A condition no longer holds, the value to undo has changed since, or another user took the item first. */
+  /** A condition no longer holds, the value to undo has changed since, another user took the item first, or it is a heading now. */
   | 'changed'
   /** The command was lost and its number was given up. It was not applied and never will be. */
   | 'skipped'
@@ -139,7 +194,7 @@ export const REFUSALS: readonly Refusal[] = ['deleted', 'gone', 'too-long', 'ful
 
 /** A command that asks for the current value is accepted and changes nothing. */
 export type CommandResult =
-  /** `id` is the item, or null for the list's name. `revision` is that of the item's text now, or null for the name. */
+  /** `id` is the item, and `revision` is that of its text now. Both are null for a command about the whole list. */
   | { readonly ok: true; readonly id: ItemId | null; readonly revision: number | null; readonly overwrote: boolean }
   | { readonly ok: false; readonly reason: Refusal }
 

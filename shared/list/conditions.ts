@@ -26,7 +26,7 @@ export function withoutConditions(command: Command): Command {
  * 32-bit FNV-1a over UTF-16 units. The texts themselves would not fit into one entry, and revisions differ between reconciled clusters.
  * It is part of level 5 and must never change.
  */
-function hashOf(text: string): number {
+export function hashOf(text: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
   return hash >>> 0

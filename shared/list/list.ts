@@ -1,14 +1,16 @@
 /** The state of one list. Applies commands in log order and returns typed results, deterministically. */
 import { LIMITS, PAST_LEVEL, UNION_LEVEL } from '../limits.ts'
 import { assert, unreachable } from '../assert.ts'
-import { COMMANDS, END } from './commands.ts'
-import type { Anchor, Command, CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
+import { COMMANDS } from './commands.ts'
+import type { Command, CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { conditionsHold } from './conditions.ts'
 import { hasChanged, isUntouched, mark } from './last-writer.ts'
 import type { ApplyContext } from './last-writer.ts'
 import { edited } from './text-merge.ts'
 import { Order } from './order.ts'
-import type { Item, Setters, Slot, WentBack } from './order.ts'
+import type { Item, NewSlot, OrderReader, Slot } from './order.ts'
+import { anchorOf, headingOf, movementOf, startsSection } from './sections.ts'
+import { applySort, type Sort } from './sort.ts'
 import { ListHistory } from './history.ts'
 
 export type { Item } from './order.ts'
@@ -16,14 +18,6 @@ export type { Item } from './order.ts'
 export interface ListView {
   readonly name: string
   readonly items: readonly Item[]
-}
-
-/** An item as a snapshot describes it. */
-export interface SnapshotItem {
-  readonly item: Item
-  readonly setBy: Setters
-  readonly wentBackBy?: WentBack | undefined
-  readonly deleted: boolean
 }
 
 /** The list that a clone was copied from, and the versions of both orders at that time. */
@@ -40,11 +34,16 @@ export class List {
   #name = ''
   #namedBy: CommandId | null = null
   #nameWentBackBy: CommandId | null = null
+  #sortedBy: CommandId | null = null
+  #sortWentBackBy: CommandId | null = null
+  #clearedBy: CommandId | null = null
   #order = new Order()
   /** The ids of deleted items, the earliest deleted first. */
   #tombstones = new Set<ItemId>()
   #tombstoneChanges = 0
   #size = 0
+  /** The number of headings that are not deleted. */
+  #headings = 0
   #past: ListHistory | null = new ListHistory()
   #view: ListView | null = null
   #origin: Origin | null = null
@@ -54,7 +53,10 @@ export class List {
     readonly name: string
     readonly namedBy: CommandId | null
     readonly nameWentBackBy?: CommandId | null
-    readonly items: readonly SnapshotItem[]
+    readonly sortedBy?: CommandId | null
+    readonly sortWentBackBy?: CommandId | null
+    readonly clearedBy?: CommandId | null
+    readonly items: readonly NewSlot[]
     readonly tombstones: readonly ItemId[]
     readonly past: ListHistory
   }): List {
@@ -62,16 +64,23 @@ export class List {
     list.#name = was.name
     list.#namedBy = was.namedBy
     list.#nameWentBackBy = was.nameWentBackBy ?? null
-    for (const { item, setBy, deleted, wentBackBy } of was.items) list.#order.insert(item, setBy, deleted, list.#order.last, wentBackBy)
+    list.#sortedBy = was.sortedBy ?? null
+    list.#sortWentBackBy = was.sortWentBackBy ?? null
+    list.#clearedBy = was.clearedBy ?? null
+    for (const slot of was.items) if (startsSection(list.#order.insert(slot, list.#order.last))) list.#headings += 1
     list.#tombstones = new Set(was.tombstones)
     list.#size = was.items.length - was.tombstones.length
     list.#past = was.past
     return list
   }
 
-  /** The number of items that are not deleted. */
+  /** The number of items and headings that are not deleted. */
   get size(): number {
     return this.#size
+  }
+
+  get hasHeadings(): boolean {
+    return this.#headings > 0
   }
 
   get name(): string {
@@ -88,11 +97,26 @@ export class List {
     return this.#nameWentBackBy
   }
 
+  /** The command that sorted the list last. A sort changes no setter of an item. */
+  get sortedBy(): CommandId | null {
+    return this.#sortedBy
+  }
+
+  /** The undo or redo that sorted the list last, if it was one. */
+  get sortWentBackBy(): CommandId | null {
+    return this.#sortWentBackBy
+  }
+
+  /** The command that cleared the suggestions last. */
+  get clearedBy(): CommandId | null {
+    return this.#clearedBy
+  }
+
   get tombstones(): ReadonlySet<ItemId> {
     return this.#tombstones
   }
 
-  get order(): Pick<Order, 'find' | 'first' | 'last' | 'version' | 'changedSince'> {
+  get order(): OrderReader {
     return this.#order
   }
 
@@ -109,7 +133,7 @@ export class List {
     const before = slot === null ? null : { item: slot.item, deleted: slot.deleted }
     const result = this.#execute(command, { id, level })
     if (slot !== null) this.#order.logChange(slot.item.id)
-    if (this.#past === null || level < PAST_LEVEL || !result.ok) return result
+    if (this.#past === null || level < PAST_LEVEL || !result.ok || command.type === 'convert') return result
     if (command.type === 'add') this.#past.add(id, command.at ?? null)
     else if (slot !== null && before !== null) this.#past.change(before, slot, id, command.at ?? null)
     return result
@@ -121,6 +145,10 @@ export class List {
         return this.#add(command, context.id)
       case 'rename':
         return this.#rename(command, context)
+      case 'sort':
+        return this.#sort(command, context.id)
+      case 'clear':
+        return this.#clear(context.id)
       case 'restore':
       case 'delete':
         return this.#setPresence(command, context)
@@ -128,6 +156,7 @@ export class List {
       case 'check':
       case 'move':
       case 'take':
+      case 'convert':
         return this.#change(command, context)
       case 'skip':
         return refused('skipped')
@@ -153,6 +182,10 @@ export class List {
     clone.#name = this.#name
     clone.#namedBy = this.#namedBy
     clone.#nameWentBackBy = this.#nameWentBackBy
+    clone.#sortedBy = this.#sortedBy
+    clone.#sortWentBackBy = this.#sortWentBackBy
+    clone.#clearedBy = this.#clearedBy
+    clone.#headings = this.#headings
     clone.#size = this.#size
     clone.#past = null
     clone.#view = this.#view
@@ -180,11 +213,13 @@ export class List {
 
   #add(command: Command & { type: 'add' }, id: CommandId): CommandResult {
     if (command.text.length > LIMITS.itemText) return refused('too-long')
-    const anchor = this.#anchor(command.after)
+    const anchor = anchorOf(this.#order, command)
     if (anchor === 'gone') return refused('gone')
     if (this.#size >= LIMITS.items) return refused('full')
-    const item: Item = { id, text: command.text, revision: 1, done: false }
-    this.#order.insert(item, { text: id, done: id, place: id, presence: id, holder: id }, false, anchor)
+    const item: Item = { id, text: command.text, revision: 1, done: false, ...(command.heading && { heading: true }) }
+    const setBy = { text: id, done: id, place: id, presence: id, holder: id }
+    this.#order.insert({ item, setBy, deleted: false, cleared: command.cleared }, anchor)
+    if (command.heading) this.#headings += 1
     this.#size += 1
     this.#view = null
     return accepted(item)
@@ -199,7 +234,27 @@ export class List {
       this.#nameWentBackBy = level >= UNION_LEVEL && this.#namedBy !== id ? id : null
       this.#view = null
     }
-    return { ok: true, id: null, revision: null, overwrote: false }
+    return ACCEPTED
+  }
+
+  #sort(command: Sort, id: CommandId): CommandResult {
+    const { back } = command
+    if (back !== undefined && back.from !== this.#sortedBy) return refused('changed')
+    if (applySort(this.#order, command)) this.#view = null
+    // Of two equal concurrent sorts, the second changes nothing, and its undo must not revert the first.
+    else if (back === undefined) return ACCEPTED
+    this.#sortedBy = back?.to ?? id
+    this.#sortWentBackBy = this.#sortedBy === id ? null : id
+    return ACCEPTED
+  }
+
+  #clear(id: CommandId): CommandResult {
+    for (let slot = this.#order.first; slot !== null; slot = slot.next) {
+      slot.cleared = true
+      this.#order.logChange(slot.item.id)
+    }
+    this.#clearedBy = id
+    return ACCEPTED
   }
 
   #setPresence(command: Command & { type: 'delete' | 'restore' }, context: ApplyContext): CommandResult {
@@ -215,7 +270,7 @@ export class List {
     return accepted(slot.item)
   }
 
-  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' }, context: ApplyContext): CommandResult {
+  #change(command: Command & { type: 'edit' | 'check' | 'move' | 'take' | 'convert' }, context: ApplyContext): CommandResult {
     const slot = this.#order.find(command.id)
     if (slot === null) return refused('gone')
     if (slot.deleted) return refused('deleted')
@@ -228,6 +283,8 @@ export class List {
         return this.#move(slot, command, context)
       case 'take':
         return this.#take(slot, command, context)
+      case 'convert':
+        return this.#convert(slot, command, context)
       default:
         return unreachable(command)
     }
@@ -249,7 +306,7 @@ export class List {
 
   #check(slot: Slot, command: Command & { type: 'check' }, context: ApplyContext): CommandResult {
     const { done } = command
-    if (hasChanged(slot, command)) return refused('changed')
+    if (hasChanged(slot, command) || (done && slot.item.heading)) return refused('changed')
     const changes = done !== slot.item.done
     if (changes) this.#replace(slot, { ...slot.item, done })
     mark(slot, command, changes, context)
@@ -257,14 +314,27 @@ export class List {
   }
 
   #move(slot: Slot, command: Command & { type: 'move' }, context: ApplyContext): CommandResult {
-    const anchor = this.#anchor(command.after)
-    if (anchor === 'gone') return refused('gone')
+    const movement = movementOf(this.#order, slot, command)
+    if (movement === 'gone') return refused('gone')
     if (hasChanged(slot, command)) return refused('changed')
-    const changes = anchor !== slot && anchor !== slot.previous
-    if (changes) {
-      this.#order.move(slot, anchor)
+    if (movement !== null) {
+      this.#order.moveRange(slot, movement.last, movement.previous)
       this.#view = null
     }
+    mark(slot, command, movement !== null, context)
+    return accepted(slot.item)
+  }
+
+  #convert(slot: Slot, command: Command & { type: 'convert' }, context: ApplyContext): CommandResult {
+    if (hasChanged(slot, command)) return refused('changed')
+    const { heading, wasDone = false, wasTaken = false } = command
+    const { id, text, revision } = slot.item
+    const changes = heading !== startsSection(slot)
+    if (changes) {
+      const holder = wasTaken && slot.setBy.holder !== id && { holder: slot.setBy.holder }
+      this.#replace(slot, heading ? { id, text, revision, done: false, heading } : { id, text, revision, done: wasDone, ...holder })
+      this.#headings += heading ? 1 : -1
+    } else if (!heading && command.back !== undefined && wasDone !== slot.item.done) this.#replace(slot, { ...slot.item, done: wasDone })
     mark(slot, command, changes, context)
     return accepted(slot.item)
   }
@@ -272,6 +342,7 @@ export class List {
   #take(slot: Slot, command: Command & { type: 'take' }, context: ApplyContext): CommandResult {
     const { taken, from, back } = command
     const { holder: had = null, ...item } = slot.item
+    if (taken && item.heading) return refused('changed')
     const isSeen = had === from
     if (back === undefined ? taken && had !== null && !isSeen : hasChanged(slot, command)) return refused('changed')
     const changes = back !== undefined || taken || (had !== null && isSeen)
@@ -285,15 +356,10 @@ export class List {
     this.#view = null
   }
 
-  /** The slot after which to place an item. Null for the start. */
-  #anchor(after: Anchor): Slot | null | 'gone' {
-    if (after === null) return null
-    if (after === END) return this.#order.last
-    return this.#order.find(after) ?? 'gone'
-  }
-
   #setDeleted(slot: Slot, deleted: boolean): void {
     slot.deleted = deleted
+    if (slot.item.heading) this.#headings += deleted ? -1 : 1
+    else slot.lastSection = deleted && this.hasHeadings ? (headingOf(slot)?.item.id ?? null) : null
     this.#size += deleted ? -1 : 1
     this.#view = null
     this.#tombstoneChanges += 1
@@ -317,6 +383,8 @@ export class List {
     return items
   }
 }
+
+const ACCEPTED: CommandResult = { ok: true, id: null, revision: null, overwrote: false }
 
 function accepted(item: Item, overwrote = false): CommandResult {
   return { ok: true, id: item.id, revision: item.revision, overwrote }

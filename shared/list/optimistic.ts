@@ -1,5 +1,5 @@
 /** What the user sees: the agreed list with their own pending commands applied, in the order of submission. */
-import { commandId } from './commands.ts'
+import { commandId, levelOf } from './commands.ts'
 import type { Command, ItemId } from './commands.ts'
 import type { Item, List } from './list.ts'
 
@@ -23,7 +23,8 @@ export interface OptimisticList {
  */
 export function overlay(level: number, agreed: List, pending: readonly Pending[], previous: OptimisticList | null = null): OptimisticList {
   const list = agreed.clone(previous?.list)
-  for (const { session, seq, command } of pending) list.apply(level, command, { id: commandId(session, seq) })
+  // A pending command may be waiting for the list to rise to its level.
+  for (const { session, seq, command } of pending) list.apply(Math.max(level, levelOf(command)), command, { id: commandId(session, seq) })
   return {
     name: list.name,
     list,

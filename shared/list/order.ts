@@ -14,10 +14,12 @@ export interface Item {
   readonly done: boolean
   /** The id of the take command that holds the item. Absent if the item is free. */
   readonly holder?: CommandId
+  /** A heading is never done or taken. See sections.ts. */
+  readonly heading?: true
 }
 
 /** For each property, the command that set it last. At first that is the add. */
-export type Setters = { readonly [what in Exclude<Settable, 'name'>]: CommandId }
+export type Setters = { readonly [what in Exclude<Settable, 'name' | 'order'>]: CommandId }
 
 export type WentBack = { readonly [what in keyof Setters]?: CommandId | undefined }
 
@@ -28,9 +30,20 @@ export interface Slot {
   setBy: Setters
   /** The undo or redo that made the last change, if it was one. `setBy` does not name it. Known from level 3 on. */
   wentBackBy: WentBack
+  /** The heading that a deleted item was under when it was deleted. Null if there was none, and for all other items. */
+  lastSection: ItemId | null
+  /** The item was in the list when its suggestions were cleared. */
+  cleared: boolean
   previous: Slot | null
   next: Slot | null
 }
+
+/** The contents of a new slot. */
+export type NewSlot = Pick<Slot, 'item' | 'setBy' | 'deleted'> & {
+  readonly [field in 'wentBackBy' | 'lastSection' | 'cleared']?: Slot[field] | undefined
+}
+
+export type OrderReader = Pick<Order, 'find' | 'first' | 'last' | 'version' | 'changedSince'>
 
 const NOTHING: WentBack = {}
 
@@ -80,9 +93,9 @@ export class Order {
   }
 
   /** Places a new item directly after `previous`, or at the start. */
-  insert(item: Item, setBy: Setters, deleted: boolean, previous: Slot | null, wentBackBy: WentBack = NOTHING): Slot {
+  insert({ item, setBy, deleted, wentBackBy = NOTHING, lastSection = null, cleared = false }: NewSlot, previous: Slot | null): Slot {
     assert(this.find(item.id) === null, 'an id is given once')
-    const slot: Slot = { item, deleted, setBy, wentBackBy, previous: null, next: null }
+    const slot: Slot = { item, deleted, setBy, wentBackBy, lastSection, cleared, previous: null, next: null }
     this.#slots.set(item.id, slot)
     this.#link(slot, previous)
     return slot
@@ -94,6 +107,16 @@ export class Order {
     this.#link(slot, previous)
   }
 
+  /** Moves the slots from `first` to `last`. `previous` must not be one of them. */
+  moveRange(first: Slot, last: Slot, previous: Slot | null): void {
+    for (let slot: Slot | null = first, above = previous; slot !== null && above !== last; ) {
+      const next: Slot | null = slot.next
+      this.move(slot, above)
+      above = slot
+      slot = next
+    }
+  }
+
   forget(slot: Slot): void {
     this.#unlink(slot)
     this.#slots.delete(slot.item.id)
@@ -102,7 +125,7 @@ export class Order {
   clone(): Order {
     const order = new Order()
     for (let slot = this.#first; slot !== null; slot = slot.next)
-      order.insert(slot.item, slot.setBy, slot.deleted, order.#last, slot.wentBackBy)
+      order.insert(slot, order.#last)
     return order
   }
 

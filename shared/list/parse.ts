@@ -1,6 +1,7 @@
 /** Validates an untrusted value as a command of a given level. The result contains only validated fields. */
 import { COMMANDS, END, laterFields } from './commands.ts'
 import type { Back, Command, Condition } from './commands.ts'
+import { KEY_BYTES } from './sort.ts'
 
 export type Parsed<T, E> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E }
 
@@ -27,7 +28,7 @@ export function parseCommand(value: unknown, level: number): Parsed<Command, Com
   const command: Record<string, unknown> = {}
   for (const field of fields) {
     const given = own(value, field)
-    if (!CHECKS[field](given)) return malformed(field)
+    if (!CHECKS[field](given, type)) return malformed(field)
     if (given !== undefined) command[field] = copied(given)
   }
   // All fields of this type have passed their checks.
@@ -78,10 +79,22 @@ const CHECKS = {
   done: (value: unknown) => typeof value === 'boolean',
   taken: (value: unknown) => typeof value === 'boolean',
   from: (value: unknown) => value === null || isId(value),
-  untouched: (value: unknown) => value === undefined || value === true,
+  untouched: isFlag,
+  heading: (value: unknown, type: Command['type']) => (type === 'convert' ? typeof value === 'boolean' : isFlag(value)),
+  section: (value: unknown) => value === undefined || value === null || isId(value),
+  cleared: isFlag,
+  alone: isFlag,
+  wasDone: isFlag,
+  wasTaken: isFlag,
+  salt: isCount,
+  keys: (value: unknown) => value instanceof Uint8Array && value.length % KEY_BYTES === 0,
   back: (value: unknown) => value === undefined || isBack(value),
   at: (value: unknown) => value === undefined || isCount(value),
   if: (value: unknown) => value === undefined || areConditions(value),
+}
+
+function isFlag(value: unknown): boolean {
+  return value === undefined || value === true
 }
 
 function isType(value: unknown): value is Command['type'] {
@@ -116,6 +129,7 @@ function unknownFieldIn(value: unknown, known: readonly string[]): string | null
 
 /** Copies only the expected parts of a field that is an object. */
 function copied(value: unknown): unknown {
+  if (value instanceof Uint8Array) return Uint8Array.from(value)
   if (areConditions(value)) return value.map(({ id, textHash, done }) => ({ id, textHash, ...(done && { done }) }))
   return isBack(value) ? { from: value.from, to: value.to } : value
 }

@@ -3,16 +3,16 @@ import { LIMITS } from '../limits.ts'
 import { REFUSALS } from './commands.ts'
 import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { List } from './list.ts'
-import type { SnapshotItem } from './list.ts'
-import type { Setters, WentBack } from './order.ts'
+import type { NewSlot, Setters, WentBack } from './order.ts'
 import { ListHistory } from './history.ts'
 import type { HistorySnapshot } from './history.ts'
+import { restoreSections, snapshotSections, type SectionsSnapshot } from './snapshot-sections.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */
 type ItemRecord = readonly [ItemId, string, number, boolean, CommandId | null, CommandId | null, CommandId | null, CommandId | null]
 
-export interface ListSnapshot {
+export interface ListSnapshot extends SectionsSnapshot {
   readonly version: 1
   readonly name: string
   readonly namedBy: CommandId | null
@@ -65,7 +65,7 @@ export function snapshot(list: List): ListSnapshot {
   const deleted = [...list.tombstones].map((id) => positions.get(id)!)
   const past = list.past?.snapshot(items.map(([id]) => id)) ?? null
   const optional = { ...(wentBack.length > 0 && { wentBack }), ...(holders.length > 0 && { holders }), ...(past !== null && { past }) }
-  return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...optional }
+  return { version: 1, name: list.name, namedBy: list.namedBy, items, deleted, ...optional, ...snapshotSections(list) }
 }
 
 /** Null if the value is not a valid snapshot of a list. */
@@ -90,7 +90,8 @@ export function restore(value: unknown): List | null {
   for (const [item, , , by] of held.values()) if (by !== null) undone.set(item, { ...undone.get(item), holder: by })
   const remembered = items.map((record, at) => ({ ...itemFromRecord(record, gone.has(at), held.get(at)), wentBackBy: undone.get(at) }))
   const tombstones = deleted.map((at: number) => remembered[at]!.item.id)
-  return List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, items: remembered, tombstones, past })
+  const sections = restoreSections(value, remembered)
+  return sections && List.of({ name, namedBy, nameWentBackBy: undone.get(-1)?.text ?? null, ...sections, tombstones, past })
 }
 
 /** Parses a command result from a snapshot. Null if it is invalid. */
@@ -103,7 +104,7 @@ export function readResult(value: unknown): CommandResult | null {
   return isId(id) && isCount(revision) ? { ok, id, revision, overwrote } : null
 }
 
-function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): SnapshotItem {
+function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): NewSlot {
   const [id, text, revision, done, textBy, doneBy, placeBy, presenceBy] = record
   const setBy = { text: textBy ?? id, done: doneBy ?? id, place: placeBy ?? id, presence: presenceBy ?? id, holder: holder ?? id }
   const item = { id, text, revision, done }

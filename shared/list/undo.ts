@@ -1,9 +1,11 @@
 /** Computes the undo of a user's own command, which must not revert what others did since. */
 import { unreachable } from '../assert.ts'
-import { COMMANDS, END } from './commands.ts'
-import type { Anchor, Back, Command, CommandId } from './commands.ts'
+import { COMMANDS } from './commands.ts'
+import type { Back, Command, CommandId } from './commands.ts'
 import type { List } from './list.ts'
 import type { Slot } from './order.ts'
+import { headingOf, movementOf, startsSection } from './sections.ts'
+import { inverseSort } from './sort.ts'
 
 /**
  * The command that undoes `command`, whose id is `id`. Null if it changes nothing in `before`, the list that the user saw when submitting
@@ -15,14 +17,20 @@ import type { Slot } from './order.ts'
 export function inverse(before: List, command: Command, id: CommandId): Command | null {
   switch (command.type) {
     case 'skip':
+    case 'clear':
       return null
     case 'add':
       return { type: 'delete', id, untouched: true }
     case 'rename':
       if (command.name === before.name) return null
       return { type: 'rename', name: before.name, back: { from: command.back?.to ?? id, to: before.namedBy } }
+    case 'sort': {
+      const sort = inverseSort(before, command)
+      return sort && { ...sort, back: { from: command.back?.to ?? id, to: before.sortedBy } }
+    }
     case 'edit':
     case 'check':
+    case 'convert':
     case 'move':
     case 'take':
     case 'delete':
@@ -38,7 +46,7 @@ export function inverse(before: List, command: Command, id: CommandId): Command 
 function inverseOnItem(
   before: List,
   slot: Slot,
-  command: Command & { type: 'edit' | 'check' | 'move' | 'take' | 'delete' | 'restore' },
+  command: Command & { type: 'edit' | 'check' | 'convert' | 'move' | 'take' | 'delete' | 'restore' },
   id: CommandId,
 ): Command | null {
   const { item } = slot
@@ -51,7 +59,12 @@ function inverseOnItem(
     case 'check':
       return command.done === item.done ? null : { type: 'check', id: item.id, done: item.done, back }
     case 'move':
-      return isInPlace(before, slot, command.after) ? null : { type: 'move', id: item.id, after: slot.previous?.item.id ?? null, back }
+      return movementOf(before.order, slot, command) === null ? null : { type: 'move', id: item.id, ...placeOf(before, slot, command), back }
+    case 'convert': {
+      if (command.heading === (item.heading === true)) return null
+      const was = { ...(item.done && { wasDone: true as const }), ...(item.holder !== undefined && { wasTaken: true as const }) }
+      return { type: 'convert', id: item.id, heading: !command.heading, ...was, back }
+    }
     case 'take': {
       const had = item.holder ?? null
       const has = command.taken ? back.from : null
@@ -72,7 +85,13 @@ function undoBase({ was, text }: Command & { type: 'edit' }): { readonly was?: s
   return was === undefined ? {} : { was: text }
 }
 
-function isInPlace(before: List, slot: Slot, after: Anchor): boolean {
-  if (after === END) return before.order.last === slot
-  return after === slot.item.id || after === (slot.previous?.item.id ?? null)
+type Place = Pick<Command & { type: 'move' }, 'after' | 'section' | 'alone'>
+
+/** Where a slot is, in terms that still lead to the same section after its neighbour has moved. */
+function placeOf(list: List, slot: Slot, { alone }: Place): Place {
+  const after = slot.previous?.item.id ?? null
+  if (alone) return { after, alone }
+  if (!list.hasHeadings) return { after }
+  const section = headingOf(slot.previous)?.item.id ?? null
+  return startsSection(slot) ? { after: section } : { after, section }
 }
