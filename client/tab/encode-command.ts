@@ -22,6 +22,9 @@ function withWellFormedText(command: Command): Command {
       return { ...command, name: wellFormed(command.name) }
     case 'check':
     case 'move':
+    case 'convert':
+    case 'sort':
+    case 'clear':
     case 'take':
     case 'delete':
     case 'restore':

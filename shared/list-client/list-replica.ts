@@ -65,7 +65,11 @@ export class ListReplica extends HostedReplica<CommandResult> {
     this.#machine = machine
     this.#applied = applied
     this.#united = united
-    this.onDemand = { eagerLevel: settings.eagerLevel ?? Infinity, levels: settings.levels, levelNeededBy: (bytes) => this.#levelNeededBy(bytes) }
+    this.onDemand = {
+      eagerLevel: settings.eagerLevel ?? Infinity,
+      levels: settings.levels,
+      levelNeededBy: (bytes) => this.#levelNeededBy(bytes),
+    }
   }
 
   /** The agreed list. Callers may read or clone it, but must not apply commands to it. */

@@ -124,10 +124,20 @@ interface CommandKind<C extends Command> {
 
 /** The schema of every command: its level, fields and the value that it sets. list.ts applies commands, undo.ts inverts them. */
 export const COMMANDS = {
-  add: { since: 1, sets: null, fields: ['after', 'text', 'heading', 'section', 'cleared'], later: { heading: SECTION_LEVEL, section: SECTION_LEVEL, cleared: SECTION_LEVEL } },
+  add: {
+    since: 1,
+    sets: null,
+    fields: ['after', 'text', 'heading', 'section', 'cleared'],
+    later: { heading: SECTION_LEVEL, section: SECTION_LEVEL, cleared: SECTION_LEVEL },
+  },
   edit: { since: 1, sets: 'text', fields: ['id', 'revision', 'was', 'text', 'back'], later: { was: UNION_LEVEL } },
   check: { since: 1, sets: 'done', fields: ['id', 'done', 'back'] },
-  move: { since: 1, sets: 'place', fields: ['id', 'after', 'section', 'alone', 'back'], later: { section: SECTION_LEVEL, alone: SECTION_LEVEL } },
+  move: {
+    since: 1,
+    sets: 'place',
+    fields: ['id', 'after', 'section', 'alone', 'back'],
+    later: { section: SECTION_LEVEL, alone: SECTION_LEVEL },
+  },
   convert: { since: SECTION_LEVEL, sets: 'done', fields: ['id', 'heading', 'wasDone', 'wasTaken', 'back'] },
   sort: { since: SECTION_LEVEL, sets: 'order', fields: ['salt', 'keys', 'back'] },
   clear: { since: SECTION_LEVEL, sets: null, fields: [] },

@@ -109,7 +109,7 @@ export class Order {
 
   /** Moves the slots from `first` to `last`. `previous` must not be one of them. */
   moveRange(first: Slot, last: Slot, previous: Slot | null): void {
-    for (let slot: Slot | null = first, above = previous; slot !== null && above !== last; ) {
+    for (let slot: Slot | null = first, above = previous; slot !== null && above !== last;) {
       const next: Slot | null = slot.next
       this.move(slot, above)
       above = slot
@@ -124,8 +124,7 @@ export class Order {
 
   clone(): Order {
     const order = new Order()
-    for (let slot = this.#first; slot !== null; slot = slot.next)
-      order.insert(slot, order.#last)
+    for (let slot = this.#first; slot !== null; slot = slot.next) order.insert(slot, order.#last)
     return order
   }
 

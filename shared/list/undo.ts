@@ -59,7 +59,9 @@ function inverseOnItem(
     case 'check':
       return command.done === item.done ? null : { type: 'check', id: item.id, done: item.done, back }
     case 'move':
-      return movementOf(before.order, slot, command) === null ? null : { type: 'move', id: item.id, ...placeOf(before, slot, command), back }
+      return movementOf(before.order, slot, command) === null
+        ? null
+        : { type: 'move', id: item.id, ...placeOf(before, slot, command), back }
     case 'convert': {
       if (command.heading === (item.heading === true)) return null
       const was = { ...(item.done && { wasDone: true as const }), ...(item.holder !== undefined && { wasTaken: true as const }) }
