@@ -70,6 +70,8 @@ export interface View {
   readonly deletedBy: (item: ItemId) => Person | null
   /** The deleted items that can be restored, most recently deleted first. Computed on demand. */
   readonly deleted: () => readonly DeletedItem[]
+  /** What is or was on the list, the least recently there first. Computed on demand, and the same array until the list changes. */
+  readonly remembered: () => readonly RememberedItem[]
   readonly did: (item: ItemId) => readonly Contribution[]
   readonly history: (item: ItemId) => ItemHistory | null
   readonly elsewhere: Elsewhere
@@ -676,6 +678,17 @@ export interface DeletedItem {
   /** Who deleted it, and when, in ms since 1970. Null if unknown. */
   readonly by: Person | null
   readonly at: number | null
+}
+
+/** An item or a deleted item, as a source of suggestions. Several may have the same text. */
+export interface RememberedItem {
+  readonly text: string
+  /** How often it was open: once when added, and once more for each untick. */
+  readonly times: number
+  /** The heading that it was last under, which may be gone. */
+  readonly section: { readonly id: ItemId; readonly text: string } | null
+  /** It was deleted right after it was added, and never ticked. */
+  readonly isBrief: boolean
 }
 
 /** A person's contribution to an item. */

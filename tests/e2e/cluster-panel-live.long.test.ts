@@ -194,7 +194,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
 
     // The browser's Back button returns to the list without a reload.
     await first.page.goBack()
-    await first.page.getByRole('textbox', { name: 'Add an item' }).waitFor()
+    await first.page.getByRole('combobox', { name: 'Add an item' }).waitFor()
   }))
 
 /** The terms, roles and commit indexes that a node had, in order. */

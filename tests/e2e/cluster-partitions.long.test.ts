@@ -122,7 +122,7 @@ describe('opening a list whose members are offline', () => {
       await waiting.page.getByText('Looking for somebody who has this list').waitFor()
       await waiting.page.getByRole('heading', { name: 'Nobody with this list is here right now' }).waitFor()
       expect(await waiting.status()).toMatchObject({ id: null, hosted: [], voters: [], leader: null, majority: false })
-      expect(await waiting.page.getByRole('textbox', { name: 'Add an item' }).count()).toBe(0)
+      expect(await waiting.page.getByRole('combobox', { name: 'Add an item' }).count()).toBe(0)
       // No list was created: the front page of that browser shows none.
       const front = await scenario.open('B', 'B3')
       await front.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()

@@ -10,7 +10,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     const tab = await scenario.open('A', 'A1')
     const { keyboard } = tab.page
     const texts = async () => (await tab.items()).map(({ text }) => text)
-    const box = tab.page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = tab.page.getByRole('combobox', { name: 'Add an item', exact: true })
     await tab.createList('Island weekend')
     await tab.add('Tent')
     await tab.add('Stove')
@@ -42,7 +42,7 @@ test('text that was being typed when a tab closed is restored in the next tab on
     await tab.add('Tent')
     await tab.add('Stove')
     await scenario.until('both are agreed', async () => (await tab.status())?.pending === 0)
-    await tab.page.getByRole('textbox', { name: 'Add an item', exact: true }).fill('Kite')
+    await tab.page.getByRole('combobox', { name: 'Add an item', exact: true }).fill('Kite')
     await tab.row('Tent').getByText('Tent').click()
     await tab.page.keyboard.press('End')
     await tab.page.keyboard.type(' for six')
@@ -50,13 +50,13 @@ test('text that was being typed when a tab closed is restored in the next tab on
 
     const next = await scenario.open('A', 'A2', tab.link)
     await next.row('Stove').waitFor()
-    const box = next.page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = next.page.getByRole('combobox', { name: 'Add an item', exact: true })
     await expect.poll(() => box.inputValue()).toBe('Kite')
     await scenario.until('the restored edit is on the list', async () => (await next.items())[0]?.text === 'Tent for six')
 
     const third = await scenario.open('A', 'A3', tab.link)
     await third.row('Stove').waitFor()
-    expect(await third.page.getByRole('textbox', { name: 'Add an item', exact: true }).inputValue()).toBe('')
+    expect(await third.page.getByRole('combobox', { name: 'Add an item', exact: true }).inputValue()).toBe('')
     await next.close()
     await third.add('Rope')
     await third.close()

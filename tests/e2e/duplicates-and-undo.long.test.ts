@@ -8,7 +8,7 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const box = (tab: Tab) => tab.page.getByRole('textbox', { name: 'Add an item', exact: true })
+const box = (tab: Tab) => tab.page.getByRole('combobox', { name: 'Add an item', exact: true })
 const button = (tab: Tab, name: string) => tab.page.locator('.toast').getByRole('button', { name, exact: true })
 const expectToast = (tab: Tab, text: string) =>
   expect.poll(async () => withoutIsolates(await tab.page.locator('.toast > span').innerText())).toBe(text)

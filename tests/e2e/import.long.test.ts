@@ -233,7 +233,7 @@ test('a paste that is too large is refused in every field, and what was typed th
     expect(await rowsOf(page).count()).toBe(1)
     await closeSheet(page)
 
-    const addBox = page.getByRole('textbox', { name: 'Add an item' })
+    const addBox = page.getByRole('combobox', { name: 'Add an item' })
     await expectRefusals(addBox, page.locator('body'))
     await paste(addBox, numbered(7_000).join('\n'))
     await addBox.press('Enter')

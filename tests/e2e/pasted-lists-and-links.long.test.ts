@@ -8,7 +8,7 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const paste = (tab: Tab, text: string) =>
-  tab.page.getByRole('textbox', { name: 'Add an item' }).evaluate((field, text) => {
+  tab.page.getByRole('combobox', { name: 'Add an item' }).evaluate((field, text) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text/plain', text)
     field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))

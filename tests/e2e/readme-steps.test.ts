@@ -24,7 +24,7 @@ const INSTRUCTIONS: readonly (readonly [RegExp, Instruction])[] = [
     /^type (?:an? \w+ )?into \*(.+)\*$/i,
     async ({ tabs, typed }, label) => {
       typed.push(`Text ${typed.length + 1}`)
-      const field = tabs[0]!.page.getByRole('textbox', { name: label, exact: true })
+      const field = tabs[0]!.page.getByLabel(label, { exact: true }).and(tabs[0]!.page.locator('input, textarea'))
       await field.click()
       await field.pressSequentially(typed.at(-1)!)
       // The reader looks for the words on the screen, where the accessible name does not appear.

@@ -56,7 +56,7 @@ test('V7: an unfinished new row, edit or list name is submitted to its own list 
 test('V7: an unfinished edit is submitted when the tab goes to the front page, and the add field keeps its draft', () =>
   environment.play(async (scenario) => {
     const { ann, ben, work, home } = await twoLists(scenario)
-    const box = ann.page.getByRole('textbox', { name: 'Add an item' })
+    const box = ann.page.getByRole('combobox', { name: 'Add an item' })
     await box.fill('Eggs')
     await typeInto(ann, 'Milk', ['End'], ' and tea')
     await ann.page.evaluate(() => location.assign('#'))

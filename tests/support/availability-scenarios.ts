@@ -73,7 +73,7 @@ export const mixedVersionsWithoutLeader: AvailabilityScenario = {
 
     const expectReadOnly = async (tab: Tab, notice: string): Promise<void> => {
       await tab.notice(notice).waitFor()
-      expect([await tab.row('Tent').count(), await tab.page.getByRole('textbox', { name: 'Add an item' }).count()]).toEqual([1, 0])
+      expect([await tab.row('Tent').count(), await tab.page.getByRole('combobox', { name: 'Add an item' }).count()]).toEqual([1, 0])
     }
     const newcomer = await scenario.open('d', 'Today', left.link)
     await expectReadOnly(newcomer, 'Read-only for now')

@@ -37,7 +37,7 @@ export class Tab extends WatchedTab {
   // Adds an item to the open list.
 
   async add(text: string): Promise<void> {
-    const box = this.page.getByRole('textbox', { name: 'Add an item' })
+    const box = this.page.getByLabel('Add an item', { exact: true })
     await box.fill(text)
     await box.press('Enter')
   }

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 
 type FocusField = (page: Page) => Promise<void>
 
-export const addBox = (page: Page) => page.getByRole('textbox', { name: 'Add an item', exact: true })
+export const addBox = (page: Page) => page.getByRole('combobox', { name: 'Add an item', exact: true })
 
 const enterItem: FocusField = async (page) => {
   await page.getByText('Playing cards').click()

@@ -38,7 +38,7 @@ describe('pasting a list', { timeout: 60_000 }, () => {
 
   test('pasting lines into the add field adds one item each, and joins the first to the text already there', async () => {
     await open('state=empty')
-    const box = page.getByRole('textbox', { name: 'Add an item' })
+    const box = page.getByRole('combobox', { name: 'Add an item' })
     await paste(box, LIST)
     await expect.poll(items).toEqual(CLEAN)
     await box.fill('Two ')
@@ -64,7 +64,7 @@ describe('pasting a list', { timeout: 60_000 }, () => {
 
   test('pasted HTML checkboxes and struck-through lines become done items', async () => {
     await open('state=empty')
-    const box = page.getByRole('textbox', { name: 'Add an item' })
+    const box = page.getByRole('combobox', { name: 'Add an item' })
     const document =
       '<ul><li role="checkbox" aria-checked="true"><p><span>Milk</span></p><ul><li role="checkbox" aria-checked="false">oat</li></ul></li>'
     const site =
@@ -75,7 +75,7 @@ describe('pasting a list', { timeout: 60_000 }, () => {
 
   test('pasting a spreadsheet cell inserts its text without the line break, and invisible characters add no item', async () => {
     await open('state=empty')
-    const box = page.getByRole('textbox', { name: 'Add an item' })
+    const box = page.getByRole('combobox', { name: 'Add an item' })
     await box.fill('Buy for Ana')
     await box.evaluate((area) => (area as HTMLTextAreaElement).setSelectionRange(4, 4))
     await paste(box, 'fresh bread \r\n')

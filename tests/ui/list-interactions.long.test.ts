@@ -66,7 +66,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
 
   test('the add field warns about a duplicate item, but still adds it', async () => {
     const page = await openPage('state=list')
-    const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     const warning = page.getByText('already on the list', { exact: true })
     await box.fill('playing')
     expect(await warning.count()).toBe(0)
@@ -81,7 +81,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     const page = await openPage('state=list')
     await page.clock.install()
     await page.getByRole('button', { name: 'Hide 4 done' }).click()
-    const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     await box.fill('sunscreen')
     await page.getByText('already done', { exact: true }).waitFor()
     await page.getByRole('button', { name: 'Untick: Sunscreen' }).click()
@@ -97,7 +97,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
   test('a web link in an item opens in a new tab by click or menu, and clicking the text beside it edits the item', async () => {
     const page = await openPage('state=list')
     await page.context().route('https://isle.example/**', (route) => route.fulfill({ body: 'Packing' }))
-    const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     await box.fill('Filter, see https://isle.example/pack.')
     await box.press('Enter')
     const link = page.getByRole('link', { name: 'https://isle.example/pack', exact: true })
@@ -126,7 +126,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
       await page.getByRole('menuitemcheckbox', { name: 'Done items at the end' }).click()
       await page.evaluate(() => window.fake.remote((items) => items.map((item, at) => ({ ...item, done: at % 2 === 1 }))))
     }
-    const box = page.getByRole('textbox', { name: 'Add an item', exact: true })
+    const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     await page.keyboard.press('n')
     await page.keyboard.type('Rope')
     expect(await page.evaluate(() => window.scrollY)).toBe(0)

@@ -71,10 +71,10 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
 
   test('quickly typed items stay in order, and pasted lines become items', async () => {
     await open('state=empty')
-    await page.getByRole('textbox', { name: 'Add an item' }).focus()
+    await page.getByRole('combobox', { name: 'Add an item' }).focus()
     await page.keyboard.type('One\nTwo\nThree\n', { delay: 0 })
     await expect.poll(texts).toEqual(['One', 'Two', 'Three'])
-    await page.getByRole('textbox', { name: 'Add an item' }).evaluate((field) => {
+    await page.getByRole('combobox', { name: 'Add an item' }).evaluate((field) => {
       const clipboardData = new DataTransfer()
       clipboardData.setData('text/plain', 'Four\n\n  Five ')
       field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
@@ -143,7 +143,7 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
 
   test('on a phone, an added item is scrolled into view above the notice', async () => {
     await open('state=twin', true)
-    const field = page.getByRole('textbox', { name: 'Add an item' })
+    const field = page.getByRole('combobox', { name: 'Add an item' })
     for (let k = 0; k < 12; k++) {
       await field.fill(`Rope ${k}`)
       await field.press('Enter')

@@ -143,7 +143,7 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
 
   test('the focused add field stays visible while others add items, unless the user has scrolled away', async () => {
     await renderAllRows(page)
-    const field = page.getByRole('textbox', { name: 'Add an item' })
+    const field = page.getByRole('combobox', { name: 'Add an item' })
     const othersAdd = async (id: string): Promise<void> => {
       await page.evaluate((id) => window.fake.remote((items) => [...items, { ...items[0]!, id, text: id }]), id)
       await page.locator(`[data-item="${id}"]`).waitFor({ state: 'attached' })

@@ -28,7 +28,7 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
   test('a German browser gets a German page, in which an item can be added, edited, ticked and deleted', async () => {
     const page = await openPage('state=list', false, 'de-AT')
     expect(await langAndDir(page)).toEqual(['de', 'ltr'])
-    await page.getByRole('textbox', { name: 'Eintrag hinzufügen' }).fill('Brot')
+    await page.getByRole('combobox', { name: 'Eintrag hinzufügen' }).fill('Brot')
     await page.keyboard.press('Enter')
     await page.getByRole('checkbox', { name: 'Brot' }).press('Enter')
     await page.getByRole('textbox', { name: 'Brot bearbeiten' }).fill('Schwarzbrot')
@@ -64,7 +64,7 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
 
   test('a chosen language applies at once, keeps half-typed text, and persists across a reload', async () => {
     const page = await openPage('state=list')
-    await page.getByRole('textbox', { name: 'Add an item' }).fill('half a thou')
+    await page.getByRole('combobox', { name: 'Add an item' }).fill('half a thou')
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Settings' }).click()
     await page.getByRole('menuitem', { name: 'Language' }).click()
@@ -72,7 +72,7 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     await page.getByRole('radio', { name: 'Français' }).check()
     await page.getByRole('heading', { name: 'Langue' }).waitFor()
     await page.keyboard.press('Escape')
-    expect(await page.getByRole('textbox', { name: 'Ajouter un élément' }).inputValue()).toBe('half a thou')
+    expect(await page.getByRole('combobox', { name: 'Ajouter un élément' }).inputValue()).toBe('half a thou')
     expect(await langAndDir(page)).toEqual(['fr', 'ltr'])
     await page.reload()
     await page.getByRole('button', { name: 'Partager' }).waitFor()

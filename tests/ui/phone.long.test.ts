@@ -38,7 +38,7 @@ test('a long press lifts a row without moving anything else, and opens its menu 
   const row = page.locator('[data-item]').filter({ hasText: 'Water filter' })
   const { x, y } = (await row.boundingBox())!
   const touch = await page.context().newCDPSession(page)
-  const dock = () => page.getByRole('textbox', { name: 'Add an item' }).boundingBox()
+  const dock = () => page.getByRole('combobox', { name: 'Add an item' }).boundingBox()
   const before = await dock()
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 150, y: y + 20 }] })
   await page.locator('.dragged').waitFor()
@@ -62,7 +62,7 @@ test('the name prompt is hidden while the user types, and dismissed when they ti
   const question = page.getByRole('status').filter({ hasText: 'Ben is here, too' })
   const answered = () =>
     page.evaluate(() => window.fake.actions.some((action) => action.do === 'dismiss-notice' && action.notice === 'opened'))
-  const box = page.getByRole('textbox', { name: 'Add an item' })
+  const box = page.getByRole('combobox', { name: 'Add an item' })
   await box.fill('Matches')
   expect(await question.count()).toBe(0)
   await box.press('Enter')

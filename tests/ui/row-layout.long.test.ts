@@ -83,7 +83,7 @@ test(
     const page = await openPage('state=list')
     const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null)
     const last = await page.locator('[data-item] input').last().getAttribute('aria-label')
-    await page.getByRole('textbox', { name: 'Add an item' }).press('Escape')
+    await page.getByRole('combobox', { name: 'Add an item' }).press('Escape')
     expect(await focused()).toBe(last)
     await page.keyboard.press('ArrowUp')
     const before = await focused()

@@ -61,7 +61,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     await page.keyboard.press('/')
     await page.keyboard.type('filter')
     await expect.poll(() => shown(page)).toEqual(['Water filter'])
-    await page.getByRole('textbox', { name: 'Add an item', exact: true }).fill(text)
+    await page.getByRole('combobox', { name: 'Add an item', exact: true }).fill(text)
     await page.keyboard.press('Enter')
     const row = page.locator('[data-item]').getByText(text, { exact: true })
     await expect.poll(() => row.evaluate((row) => row.getBoundingClientRect().bottom <= window.innerHeight)).toBe(true)

@@ -50,14 +50,18 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
   test('a text field takes the direction of the text typed into it', async () => {
     const page = await withHebrew()
     await page.getByRole('checkbox', { name: HEBREW }).press('Enter')
-    const directionOf = (label: string) => page.getByRole('textbox', { name: label }).evaluate((field) => getComputedStyle(field).direction)
+    const directionOf = (label: string) =>
+      page
+        .locator('textarea')
+        .and(page.getByLabel(label))
+        .evaluate((field) => getComputedStyle(field).direction)
     expect(await directionOf(`Edit ${HEBREW}`)).toBe('rtl')
     await page.keyboard.press('Escape')
     for (const [text, direction] of [
       ['שלום', 'rtl'],
       ['Bread.', 'ltr'],
     ] as const) {
-      await page.getByRole('textbox', { name: 'Add an item' }).fill(text)
+      await page.getByRole('combobox', { name: 'Add an item' }).fill(text)
       expect(await directionOf('Add an item')).toBe(direction)
     }
   })

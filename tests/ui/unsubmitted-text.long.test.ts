@@ -101,7 +101,7 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
     await open('state=list')
     await box().fill('Rope')
     const [copy] = await Promise.all([page.waitForEvent('popup'), page.evaluate(() => void window.open(location.href))])
-    const copied = copy.getByRole('textbox', { name: 'Add an item', exact: true })
+    const copied = copy.getByRole('combobox', { name: 'Add an item', exact: true })
     await expect.poll(() => copied.inputValue()).toBe('')
     await reload()
     expect(await box().inputValue()).toBe('Rope')

@@ -56,7 +56,7 @@ test('a keyboard-only user can add, tick, edit, reorder, delete, undo, search an
 
 test('items can be added, ticked, moved and deleted using only ARIA roles and names', { timeout: 60_000 }, async () => {
   const page = await openPage('state=empty')
-  const field = page.getByRole('textbox', { name: 'Add an item' })
+  const field = page.getByRole('combobox', { name: 'Add an item' })
   for (const item of ['Milk', 'Bread', 'Tea']) {
     await field.fill(item)
     await field.press('Enter')

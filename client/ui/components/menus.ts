@@ -14,6 +14,7 @@ import { conflictTexts, keepLabel, RECOVERY } from '../messages/recovery.ts'
 import { copiedText, IMPORT_EXPORT } from '../messages/import-export.ts'
 import { ALL_DONE, typingText, ITEM, itemStatusText } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
+import { SUGGESTIONS } from '../messages/suggestions.ts'
 import { holderText, TAKING } from '../messages/taking.ts'
 import { isolate } from '../messages/user-text.ts'
 
@@ -120,6 +121,7 @@ export function moreMenu({ can }: View, controls: Controls, rename: () => void):
   return [
     { is: 'act', label: GENERAL.rename, off: !can.edit, act: rename },
     { is: 'act', label: DELETED.menu, off: !can.edit, act: () => (controls.sheet = 'deleted') },
+    { is: 'act', label: SUGGESTIONS.menu, off: !can.edit, act: () => (controls.sheet = 'clear-suggestions') },
     { is: 'act', label: GENERAL.saveACopy, act: () => (controls.sheet = 'save') },
     { is: 'line' },
     { is: 'act', label: `${GENERAL.forgetThisList}…`, tone: 'trouble', act: () => (controls.sheet = 'forget') },

@@ -1,22 +1,25 @@
 <script lang="ts">
   /**
    * The field for new items: the list's last row, or docked at the bottom on a phone. Enter adds an item and keeps focus. Several lines
-   * become several items.
+   * become several items. It is a combobox: Enter adds a suggestion only after the arrow keys have chosen it.
    */
   import { untrack } from 'svelte'
   import type { Controls } from './controls.svelte.ts'
   import Icon from '../components/Icon.svelte'
   import { undoShortcut } from './keys.ts'
   import { isSticking, ListEnd } from './list-end.svelte.ts'
+  import { typedLines } from './placement.ts'
+  import Suggestions from './Suggestions.svelte'
   import { handleInput } from '../rows/line-breaks.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
   import { linesIn } from '../../text/clean.ts'
   import { handlePaste } from '../browser/paste.ts'
   import { refuseHugeText } from '../browser/size-guard.ts'
   import { itemsOf } from '../../text/pasted.ts'
-  import type { NewItem } from '../../view.ts'
+  import type { ItemId, NewItem } from '../../view.ts'
   import { GENERAL } from '../messages/general.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
+  import { addedToText, goToText } from '../messages/suggestions.ts'
 
   let { controls, empty }: { controls: Controls; empty: boolean } = $props()
 
@@ -25,27 +28,77 @@
     if (untrack(() => empty) && !narrow.matches && document.activeElement === document.body) box.focus({ preventScroll: true })
   }
 
+  /** These keys return from a suggestion to the typed text. */
+  const CARET_KEYS: ReadonlySet<string> = new Set(['ArrowLeft', 'ArrowRight', 'Home', 'End'])
+
   const { drafts } = untrack(() => controls)
   let text = $derived(drafts.box)
   let long = $derived(text.length > TEXT_MAX && linesIn(text).some((line) => line.length > TEXT_MAX))
-  let duplicate = $derived(text.trim() === '' ? null : controls.duplicates.find(text))
+  let duplicate = $derived(text.trim() === '' ? null : controls.duplicates.findTyped(text))
   let field = $state<HTMLTextAreaElement | null>(null)
 
   const end = new ListEnd(() => controls.lastOpen)
 
+  const listboxId = $props.id()
+  /** True from typing until Escape or blur. */
+  let isSuggesting = $state(false)
+  let options = $derived(isSuggesting && text !== '' && !text.includes('\n') ? controls.memory.suggest(text, controls.duplicates) : [])
+  let isOpen = $derived(options.length > 0)
+  /** The suggestion chosen with the arrow keys. Held by text, because other users' edits may reorder the options. */
+  let activeText = $state<string | null>(null)
+  let active = $derived(options.findIndex((option) => option.text === activeText))
+
+  /** The existing heading that the user typed last. New items go to its section until the field loses focus. */
+  let chosenId = $state<ItemId | null>(null)
+  let chosen = $derived.by(() => {
+    const item = chosenId === null ? undefined : controls.item(chosenId)
+    return item?.heading ? item : null
+  })
+  let placeholder = $derived(chosen === null ? GENERAL.addAnItem : goToText(chosen.text))
+
   /** `previous`: the field's text before a list was pasted, which undo restores. */
-  function add(all: string | readonly NewItem[], previous: string | null = null): void {
-    // An unticked item stays where it is, so there is no new row to scroll to.
-    if (all !== text || duplicate?.done !== true) end.isHere = true
-    controls.addAtEnd(all, previous)
+  function add(lines: readonly NewItem[], previous: string | null = null): void {
+    const { items } = controls.addAtEnd(lines, previous, chosen?.id ?? null)
+    // Only a new row at the end is scrolled to.
+    if (items.some(({ section }) => section === undefined)) end.isHere = true
+    if (items.length === 1) reportSection(items[0]!)
+    const heading = lines.findLast((line) => line.heading)
+    if (heading !== undefined) chosenId = controls.duplicates.findHeading(heading.text)?.id ?? null
+    if (heading !== undefined && chosen !== null) controls.announcer.announce(placeholder)
     drafts.box = ''
+    close()
+  }
+
+  /** Says where an item went, because its section may be off screen. */
+  function reportSection({ text: added, section }: NewItem): void {
+    const heading = section === undefined ? undefined : controls.item(section)
+    if (heading === undefined) return
+    const show = (): void => controls.focus(controls.duplicates.find(added)?.id ?? heading.id)
+    controls.showToast(addedToText(added, heading.text), GENERAL.show, show)
+  }
+
+  /** A suggestion was an item, so it stays one even if it ends in a colon. */
+  const pick = (suggested: string): void => add([{ text: suggested, done: false }])
+
+  const submit = (): void => (active < 0 ? add(typedLines(text)) : pick(options[active]!.text))
+
+  function close(): void {
+    isSuggesting = false
+    activeText = null
+  }
+
+  function ontyped(typed: string): void {
+    if (typed === text) return
+    drafts.box = typed
+    isSuggesting = true
+    activeText = null
   }
 
   const attachInput = (box: HTMLTextAreaElement) =>
     handleInput(box, {
       text: () => text,
-      typed: (typed) => (drafts.box = typed),
-      enter: () => add(text),
+      typed: ontyped,
+      enter: submit,
       lines: (lines) => add(itemsOf(lines), text),
     })
 
@@ -53,7 +106,7 @@
   const keepFocus = (event: Event) => event.preventDefault()
 
   function press(): void {
-    if (text.trim() !== '') add(text)
+    if (text.trim() !== '') add(typedLines(text))
     field?.focus()
   }
 
@@ -61,6 +114,22 @@
   function onfocus(): void {
     end.isHere ||= !isSticking(field!.form!)
     controls.finishEditing()
+  }
+
+  function onblur(): void {
+    close()
+    // The field keeps the focus while the user is in another window.
+    if (document.activeElement !== field) chosenId = null
+  }
+
+  /** Moves through the suggestions, and past either end back to the typed text. Opens them if they are closed. */
+  function arrow(event: KeyboardEvent): void {
+    if (event.key === 'ArrowDown') isSuggesting = true
+    if (!isOpen) return
+    event.preventDefault()
+    if (event.altKey) return
+    const next = event.key === 'ArrowDown' ? active + 1 : (active < 0 ? options.length : active) - 1
+    activeText = options[next]?.text ?? null
   }
 
   /** Moves focus to the row above the box, where arrow-key navigation continues. */
@@ -75,9 +144,10 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === 'Enter') {
       event.preventDefault()
-      add(text)
+      submit()
     } else if (event.key === 'Escape') {
-      leave()
+      if (isOpen) close()
+      else leave()
     } else if (event.key === 'ArrowUp' && text === '' && !event.altKey) {
       event.preventDefault()
       controls.focus(controls.visible.at(-1)?.id ?? null)
@@ -86,28 +156,44 @@
       if (command === null) return
       event.preventDefault()
       controls.action(command === 'redo' ? { do: 'redo' } : { do: 'undo', of: null })
+    } else if ((event.key === 'ArrowDown' || event.key === 'ArrowUp') && !event.shiftKey && !event.ctrlKey && !event.metaKey) {
+      arrow(event)
+    } else if (CARET_KEYS.has(event.key)) {
+      activeText = null
     }
   }
 </script>
 
 <div class="end" aria-hidden="true" {@attach (place) => end.watch(place)}></div>
-<form class="add" class:typed={text.trim() !== ''} data-foot={end.isDocked ? 'docked' : ''} onsubmit={(event) => event.preventDefault()}>
+<form
+  class="add"
+  class:typed={text.trim() !== ''}
+  class:open={isOpen}
+  data-foot={end.isDocked ? 'docked' : ''}
+  onsubmit={(event) => event.preventDefault()}
+>
   <button type="button" class="plus" aria-label={GENERAL.add} onpointerdown={keepFocus} onmousedown={keepFocus} onclick={press}
     ><Icon name="plus" /></button
   >
   <span class="field autosize">
-    <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? GENERAL.addAnItem : text}{'\u200b'}</span>
+    <span class="size" dir="auto" translate="no" aria-hidden="true">{text === '' ? placeholder : text}{'\u200b'}</span>
     <textarea
       rows="1"
       dir="auto"
       aria-label={GENERAL.addAnItem}
-      placeholder={GENERAL.addAnItem}
+      role="combobox"
+      aria-autocomplete="list"
+      aria-expanded={isOpen}
+      aria-controls={isOpen ? listboxId : undefined}
+      aria-activedescendant={active < 0 ? undefined : `${listboxId}-${active}`}
+      {placeholder}
       enterkeyhint="enter"
       autocapitalize="sentences"
       autocomplete="off"
       value={text}
       bind:this={field}
       {onfocus}
+      {onblur}
       {onkeydown}
       onpaste={(event) => handlePaste(event, (items) => add(items, text))}
       data-add
@@ -129,10 +215,12 @@
     {/if}
   </span>
   {#if long}<span class="why" role="status">{tooLong(text)}</span>{/if}
+  {#if isOpen}<Suggestions id={listboxId} {options} {active} onpick={pick} />{/if}
 </form>
 
 <style>
   .add {
+    position: relative;
     display: grid;
     grid-template-columns: 1.5rem 1.875rem minmax(0, 1fr);
     align-items: start;
@@ -302,7 +390,9 @@
   }
   @media (max-width: 40rem) and (max-height: 479.98px) {
     .add {
-      position: static;
+      position: relative;
+      inset: auto;
+      z-index: auto;
       max-height: none;
     }
   }
@@ -314,6 +404,11 @@
       width: 2.75rem;
       height: 2.75rem;
     }
+  }
+  /* The suggestions extend beyond the box, and cover the toast about the previous item. */
+  .add.open {
+    z-index: 21;
+    overflow: visible;
   }
   @media (forced-colors: active) {
     .add:focus-within {

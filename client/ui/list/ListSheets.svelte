@@ -14,6 +14,7 @@
   import { customName } from '../../i18n/default-names.ts'
   import { GENERAL } from '../messages/general.ts'
   import { RECOVERY, forceClusterQuestion } from '../messages/recovery.ts'
+  import { SUGGESTIONS } from '../messages/suggestions.ts'
 
   let { controls, view, name, link, parts, onaction }: SheetsProps = $props()
 
@@ -84,6 +85,18 @@
       }}
     />
   {/if}
+{:else if controls.sheet === 'clear-suggestions'}
+  <AskSheet
+    title={SUGGESTIONS.question}
+    text={SUGGESTIONS.warning}
+    yes={SUGGESTIONS.clear}
+    no={GENERAL.keep}
+    onyes={() => {
+      controls.sheet = null
+      onaction({ do: 'clear-suggestions' })
+    }}
+    {onclose}
+  />
 {:else if controls.sheet === 'save'}
   <SaveSheet read={() => ({ name, items })} {onclose} />
 {:else if controls.sheet === 'bring-in'}

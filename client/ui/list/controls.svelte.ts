@@ -7,6 +7,8 @@ import { OfflineState } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
 import { editBase } from '../rows/editing.ts'
 import type { Destination } from './keys.ts'
+import { Memory } from './memory.ts'
+import { inSections } from './placement.ts'
 import type { RowPositions } from '../rows/motion.ts'
 import { afterStep, linesOf, predecessor } from '../rows/order.ts'
 import { RowEditing } from './row-editing.svelte.ts'
@@ -15,7 +17,7 @@ import { Announcer } from './announcements.svelte.ts'
 import { checkboxOf } from '../rows/steady-order.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
-import type { Item, ItemId, NewItem, View, Action } from '../../view.ts'
+import type { Additions, Item, ItemId, NewItem, View, Action } from '../../view.ts'
 import { short, GENERAL } from '../messages/general.ts'
 import { ALL_DONE, ITEM } from '../messages/items.ts'
 import { heldItemText, TAKING } from '../messages/taking.ts'
@@ -28,7 +30,18 @@ export interface LocalToast {
   readonly act: () => void
 }
 
-export type SheetName = 'share' | 'keys' | 'forget' | 'name' | 'go-on' | 'bring-in' | 'save' | 'deleted' | 'history' | 'language'
+export type SheetName =
+  | 'clear-suggestions'
+  | 'share'
+  | 'keys'
+  | 'forget'
+  | 'name'
+  | 'go-on'
+  | 'bring-in'
+  | 'save'
+  | 'deleted'
+  | 'history'
+  | 'language'
 
 /** The actions of `Controls.action` that add, remove or move rows. The user's own changes are never held back. */
 const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'again', 'send-again', 'delete-done', 'sort'])
@@ -63,6 +76,8 @@ export class Controls extends RowEditing {
     return this.#lastVisible
   })
   #lastVisible: readonly Item[] = []
+  readonly #memory = new Memory()
+  #remembered = $state.raw<View['remembered']>(() => [])
   /** Sequence number of the last text that undo gave back. */
   #returned = 0
   /** The number of done items, hidden or not. */
@@ -105,6 +120,7 @@ export class Controls extends RowEditing {
     this.offline.receive(view)
     this.typists.receive(view.typing)
     this.canTake = view.can.take
+    this.#remembered = view.remembered
     if (list.at === 'here' && view.can.edit) this.resume(items)
     const next = this.ghost.mergeInto(items, this.editedId, view.deletedBy)
     this.follow(items)
@@ -145,14 +161,27 @@ export class Controls extends RowEditing {
 
   // Items
 
-  /** `stood`: the field's text before a list was pasted. Null if nothing was pasted. */
-  addAtEnd(what: string | readonly NewItem[], stood: string | null = null): void {
-    this.add(this.items.at(-1)?.id ?? null, typeof what === 'string' ? linesOf(what) : what, stood)
+  /** What was on the list. Indexed on first use. */
+  get memory(): Memory {
+    return this.#memory.of(this.#remembered())
+  }
+
+  /**
+   * Adds remembered lines to their sections, and others to the section `chosen` or else at the end. `stood`: the field's text before a list
+   * was pasted, or null if nothing was pasted.
+   */
+  addAtEnd(what: string | readonly NewItem[], stood: string | null = null, chosen: ItemId | null = null): Additions {
+    return this.add(this.items.at(-1)?.id ?? null, this.#inSections(typeof what === 'string' ? linesOf(what) : what, chosen), stood)
+  }
+
+  #inSections(lines: readonly NewItem[], chosen: ItemId | null): readonly NewItem[] {
+    const last = this.items.findLast(({ heading }) => heading)?.id
+    return last === undefined ? lines : inSections(lines, { memory: this.memory, list: this.duplicates, last, chosen })
   }
 
   /** Adds the lines that the user chose in the import preview. `skipped`: the duplicates that were left out there. */
   addImported(lines: readonly NewItem[], skipped: readonly NewItem[]): void {
-    const plan = this.duplicates.plan(lines, true)
+    const plan = this.duplicates.plan(this.#inSections(lines, null), true)
     this.addPlanned(this.items.at(-1)?.id ?? null, { ...plan, skipped: [...skipped, ...(plan.skipped ?? [])] }, '')
   }
 

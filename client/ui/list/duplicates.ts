@@ -1,11 +1,16 @@
 /**
  * The rule for lines that the list has already, whether they are typed, pasted, dropped or imported. An open line unticks a done item. Any
- * other duplicate is skipped, unless the user has seen the warning and adds it anyway. A ticked line never changes an existing item.
+ * other duplicate is skipped, unless the user has seen the warning and adds it anyway. A ticked line never changes an existing item. Headings
+ * are compared only with headings: one that the list has is not added again, and the lines below it go to the end of its section.
  */
 import { diffRows } from '../rows/diff.ts'
-import type { Additions, Item, NewItem } from '../../view.ts'
+import { parseHeading } from '../../text/heading.ts'
+import type { Additions, Item, ItemId, NewItem } from '../../view.ts'
 
 export type LineOutcome = 'add' | 'untick' | 'skip'
+
+/** The prefix of a heading's key. No `duplicateKey` contains it. */
+const HEADING = '\n'
 
 /** Finds items by their whole text. Each new version of the list costs only as much as its changed items. */
 export class Duplicates {
@@ -32,7 +37,26 @@ export class Duplicates {
     return same.find(({ done }) => !done) ?? same[0] ?? null
   }
 
+  /** A heading with this text, preferably the one with this id. */
+  findHeading(text: string, id: ItemId | null = null): Item | null {
+    const same = [...(this.#byKey.get(HEADING + duplicateKey(text)) ?? [])]
+    return same.find((heading) => heading.id === id) ?? same[0] ?? null
+  }
+
+  /** The item that a typed line repeats, or the heading for a line such as "Dairy:". */
+  findTyped(line: string): Item | null {
+    const heading = parseHeading(line)
+    return heading === null ? this.find(line) : this.findHeading(heading)
+  }
+
+  /** Whether an open item has this `duplicateKey`. */
+  hasOpen(key: string): boolean {
+    for (const { done } of this.#byKey.get(key) ?? []) if (!done) return true
+    return false
+  }
+
   outcomeOf(line: NewItem): LineOutcome {
+    if (line.heading) return 'add'
     const item = this.find(line.text)
     return item === null ? 'add' : item.done && !line.done ? 'untick' : 'skip'
   }
@@ -47,7 +71,14 @@ export class Duplicates {
     const untick = new Set<Item>()
     const repeated = new Map<string, string>()
     const open = new Set<string>()
-    for (const line of lines) {
+    let section: ItemId | undefined
+    for (const given of lines) {
+      if (given.heading) {
+        section = this.findHeading(given.text)?.id
+        if (section === undefined) items.push(given)
+        continue
+      }
+      const line = section === undefined ? given : { ...given, section }
       const [item, outcome, key] = [this.find(line.text), this.outcomeOf(line), duplicateKey(line.text)]
       if (item !== null && outcome === 'untick' && !untick.has(item)) untick.add(item)
       else if (outcome === 'untick' || (outcome === 'skip' && !isWarned)) skipped.push(line)
@@ -89,6 +120,6 @@ const keys = new WeakMap<Item, string>()
 
 function keyOf(item: Item): string {
   let key = keys.get(item)
-  if (key === undefined) keys.set(item, (key = duplicateKey(item.text)))
+  if (key === undefined) keys.set(item, (key = (item.heading ? HEADING : '') + duplicateKey(item.text)))
   return key
 }

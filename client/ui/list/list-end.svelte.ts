@@ -49,5 +49,5 @@ export class ListEnd {
 
 /** Whether the add box is sticky. In a short window it is just the list's last row. */
 export function isSticking(box: Element): boolean {
-  return getComputedStyle(box).position !== 'static'
+  return getComputedStyle(box).position !== 'relative'
 }

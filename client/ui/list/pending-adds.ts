@@ -30,7 +30,8 @@ export class PendingAdds {
   /** `stood`: the field's text before a list was pasted. Null if nothing was pasted. */
   add(after: ItemId | null, additions: Additions, stood: string | null = null): void {
     const follows = this.#isWaiting && this.#pending?.after === after
-    if (!this.#isWaiting && additions.items.length > 0) this.#await(after)
+    // Lines with a section appear elsewhere.
+    if (!this.#isWaiting && additions.items.some(({ section }) => section === undefined)) this.#await(after)
     else if (additions.items.length > 0 || additions.untick !== undefined) this.#order.expectOwn()
     this.#action({ do: 'add', after, ...additions, ...(follows && { follows }), ...(stood !== null && { stood }) })
   }

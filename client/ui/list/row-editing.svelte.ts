@@ -3,6 +3,7 @@ import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
 import { duplicateKey, Duplicates } from './duplicates.ts'
 import { ItemIndex } from './item-index.ts'
+import { endOfSection, typedLines } from './placement.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
@@ -112,8 +113,11 @@ export abstract class RowEditing {
     if (editing === null) return
     if (editing.what === 'draft') {
       if (editing.text.trim() === '' || editing.isAdded) return
-      this.add(editing.after, linesOf(editing.text))
-      this.editing = { ...editing, text: '', from: '', caret: 0 }
+      // The draft row continues in the section of a heading that the list has already.
+      const same = this.duplicates.findTyped(editing.text)
+      const after = same?.heading ? endOfSection(this.items, same.id) : editing.after
+      this.add(editing.after, typedLines(editing.text))
+      this.editing = { ...editing, after, text: '', from: '', caret: 0 }
       return
     }
     this.finishEditing()
@@ -178,9 +182,9 @@ export abstract class RowEditing {
     const plan = new Duplicates().of(this.order.latest.filter(remains)).plan(items.slice(own.length), false)
     const lines = [...own, ...plan.items]
     this.order.expectOwn()
-    this.dispatch(
-      lines.length === 0 ? { do: 'add', after: editing.id, ...plan } : { do: 'paste', id: editing.id, ...saw, ...plan, items: lines },
-    )
+    // A line for another section must not replace this row's text.
+    const keepsRow = lines.length === 0 || lines[0]!.section !== undefined
+    this.dispatch(keepsRow ? { do: 'add', after: editing.id, ...plan } : { do: 'paste', id: editing.id, ...saw, ...plan, items: lines })
     this.focus(editing.id)
   }
 
@@ -210,8 +214,11 @@ export abstract class RowEditing {
   }
 
   /** Adds typed or pasted lines. Only for a single typed line has the user seen the warning about a duplicate. */
-  protected add(below: ItemId | null, lines: readonly NewItem[], stood: string | null = null): void {
-    if (lines.length > 0) this.addPlanned(below, this.duplicates.plan(lines, stood === null && lines.length === 1), stood)
+  protected add(below: ItemId | null, lines: readonly NewItem[], stood: string | null = null): Additions {
+    if (lines.length === 0) return { items: [] }
+    const plan = this.duplicates.plan(lines, stood === null && lines.length === 1)
+    this.addPlanned(below, plan, stood)
+    return plan
   }
 
   addPlanned(below: ItemId | null, additions: Additions, stood: string | null = null): void {
@@ -264,7 +271,8 @@ export abstract class RowEditing {
   #submit(editing: Editing): void {
     const text = clean(editing.text)
     if (editing.what === 'draft') {
-      if (text !== '' && !(editing.isAdded && editing.text === editing.from)) this.add(editing.after, linesOf(text))
+      if (text !== '' && !(editing.isAdded && editing.text === editing.from))
+        this.add(editing.after, (editing.isAdded ? linesOf : typedLines)(text))
     } else if (text === '') {
       this.order.expectOwn()
       this.dispatch({ do: 'delete', id: editing.id, was: editBase(editing).was })

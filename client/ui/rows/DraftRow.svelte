@@ -8,7 +8,7 @@
   let { controls, editing }: { controls: Controls; editing: Editing } = $props()
 
   let duplicate = $derived(
-    editing.text.trim() === '' || (editing.what === 'draft' && editing.isAdded) ? null : controls.duplicates.find(editing.text),
+    editing.text.trim() === '' || (editing.what === 'draft' && editing.isAdded) ? null : controls.duplicates.findTyped(editing.text),
   )
 </script>
 

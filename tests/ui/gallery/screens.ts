@@ -71,6 +71,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
       typing: [],
       stored: () => ({ storedIn: 4, of: 5 }),
       deletedBy: () => BEN,
+      remembered: () => [],
       did: () => [
         { by: BEN, did: 'added' },
         { by: ANA, did: 'edited' },

@@ -1,0 +1,122 @@
+/** Finds suggestions among the things that were on the list, and the section that each was last in. */
+import { duplicateKey, type Duplicates } from './duplicates.ts'
+import { searchKey } from './search-key.ts'
+import { characters } from '../../text/graphemes.ts'
+import type { Item, RememberedItem } from '../../view.ts'
+
+const SUGGESTIONS_MAX = 5
+/** A shorter term matches only at the start of a word. A longer one also finds "milk" in "Buttermilk". */
+const INSIDE_WORD_MIN = 3
+const WORD_END = /[\p{L}\p{N}\p{M}]$/u
+/** Scripts without spaces, in which any character may start a word. */
+const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u
+/** Among shorter texts, too many real words differ in one letter. */
+const TYPO_LENGTH_MIN = 4
+
+export interface Suggestion {
+  readonly text: string
+  /** The heading under which it would be added. */
+  readonly heading: Item | null
+}
+
+interface Keys {
+  readonly duplicate: string
+  readonly search: string
+}
+
+/** All occurrences of one text. The spelling and the section are those of the latest. */
+interface Entry extends RememberedItem {
+  readonly keys: Keys
+  /** Higher for a more recent entry. */
+  readonly recency: number
+}
+
+export class Memory {
+  #remembered: readonly RememberedItem[] = []
+  #entries = new Map<string, Entry>()
+  /** By text. Reused for the next version of the list, because normalizing thousands of texts is slow. */
+  #keys = new Map<string, Keys>()
+
+  /** Updates the index to this version of the list. */
+  of(remembered: readonly RememberedItem[]): this {
+    if (remembered === this.#remembered) return this
+    const known = this.#keys
+    this.#remembered = remembered
+    this.#entries = new Map()
+    this.#keys = new Map()
+    for (const [recency, { text, times, section, isBrief }] of remembered.entries()) {
+      const keys = known.get(text) ?? { duplicate: duplicateKey(text), search: searchKey(text) }
+      const earlier = this.#entries.get(keys.duplicate)
+      this.#keys.set(text, keys)
+      this.#entries.set(keys.duplicate, {
+        text,
+        times: times + (earlier?.times ?? 0),
+        section,
+        isBrief: isBrief && earlier === undefined,
+        keys,
+        recency,
+      })
+    }
+    return this
+  }
+
+  /** The heading that this text was last under or, if that is gone, one with the same text. Null if `list` has neither. */
+  headingOf(text: string, list: Duplicates): Item | null {
+    const section = this.#entries.get(duplicateKey(text))?.section ?? null
+    return section === null ? null : list.findHeading(section.text, section.id)
+  }
+
+  /**
+   * Empty for fewer than two characters. Leaves out what is open on `list`. Matches at the start of a word come first, then the most
+   * frequent, then the most recent.
+   */
+  suggest(typed: string, list: Duplicates): readonly Suggestion[] {
+    const [, second] = characters(typed.trim())
+    const terms = searchKey(typed).split(' ').filter(Boolean)
+    if (second === undefined || terms.length === 0) return []
+    const atStart: Entry[] = []
+    const inside: Entry[] = []
+    for (const entry of this.#entries.values()) {
+      const { search } = entry.keys
+      if (!terms.every((term) => search.includes(term))) continue
+      const others = terms.filter((term) => !startsWord(search, term))
+      if (others.length === 0) atStart.push(entry)
+      else if (others.every((term) => term.length >= INSIDE_WORD_MIN)) inside.push(entry)
+    }
+    const found: Suggestion[] = []
+    for (const entry of [...atStart.toSorted(byFrequency), ...inside.toSorted(byFrequency)]) {
+      if (list.hasOpen(entry.keys.duplicate) || this.#isTypo(entry)) continue
+      if (found.push({ text: entry.text, heading: this.headingOf(entry.text, list) }) === SUGGESTIONS_MAX) break
+    }
+    return found
+  }
+
+  /** True for a text that was deleted at once, if the list has kept one that is nearly the same. */
+  #isTypo({ isBrief, keys }: Entry): boolean {
+    if (!isBrief || keys.duplicate.length < TYPO_LENGTH_MIN) return false
+    for (const other of this.#entries.values()) if (!other.isBrief && differInOneLetter(keys.duplicate, other.keys.duplicate)) return true
+    return false
+  }
+}
+
+function byFrequency(a: Entry, b: Entry): number {
+  return b.times - a.times || Number(a.isBrief) - Number(b.isBrief) || b.recency - a.recency
+}
+
+function startsWord(text: string, term: string): boolean {
+  for (let at = text.indexOf(term); at >= 0; at = text.indexOf(term, at + 1))
+    if (!WORD_END.test(text.slice(Math.max(at - 2, 0), at)) || UNSPACED.test(text.slice(at - 1, at + 1))) return true
+  return false
+}
+
+/** True if one letter was added, left out, replaced, or swapped with the next. Texts with another number are different things. */
+function differInOneLetter(a: string, b: string): boolean {
+  if (Math.abs(a.length - b.length) > 1) return false
+  const most = Math.min(a.length, b.length)
+  let [head, tail] = [0, 0]
+  while (head < most && a[head] === b[head]) head++
+  while (tail < most - head && a.at(-1 - tail) === b.at(-1 - tail)) tail++
+  const [one, other] = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)]
+  const isSwapped = one.length === 2 && other === one[1]! + one[0]!
+  return (isSwapped || (one.length <= 1 && other.length <= 1)) && !/\p{N}/u.test(one + other)
+}
