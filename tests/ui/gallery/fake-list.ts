@@ -16,6 +16,7 @@ import type {
   View,
   Action,
 } from '../../../client/view.ts'
+import { endOfSection } from '../../../client/ui/list/placement.ts'
 import { clusterOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
@@ -171,11 +172,18 @@ export class FakeList {
     { untick = [], skipped = [], repeated = [] }: Partial<Additions> = {},
   ): void {
     const added = items.map((item) => ({ ...item, id: `s1.${this.#next++}`, revision: 1, standing: this.#pending() }))
-    this.#added = added.at(-1)?.id ?? this.#added
+    const here = added.filter(({ section }) => section === undefined)
+    this.#added = here.at(-1)?.id ?? this.#added
     this.#undoStack.push({ items: this.#items, stood })
     const change: Change = (items) => {
       const at = after === null ? 0 : items.findIndex((item) => item.id === after) + 1
-      return [...items.slice(0, at), ...added, ...items.slice(at)]
+      const all = items.toSpliced(at, 0, ...here)
+      for (const { section, ...item } of added) {
+        if (section === undefined) continue
+        const last = endOfSection(all, section)
+        all.splice(all.findIndex(({ id }) => id === last) + 1, 0, item)
+      }
+      return all
     }
     this.#set({ items: change(this.#items).map((item) => (untick.some(({ id }) => id === item.id) ? { ...item, done: false } : item)) })
     if (items.length > (stood === undefined ? 20 : 1) || untick.length + skipped.length + repeated.length > 0)
