@@ -71,6 +71,7 @@ function prefetchParts(): void {
     parts.language,
     parts.saveAll,
     parts.newLists,
+    () => import('./tab/sort-by-text.ts'),
     ...('serviceWorker' in navigator ? [] : [parts.cluster]),
   ]
   for (const part of lazyParts) part().catch(() => {}) // Retried when the user opens the part.

@@ -4,6 +4,14 @@ import type { ItemId, ActivityEntry, Person } from '../view.ts'
 
 const MAX_ENTRIES = 50
 
+interface Subject {
+  readonly by: Person | null
+  readonly item: ItemId | null
+  /** The item's text. It is null while the tab switches clusters, if the displayed copy does not have the item yet. */
+  readonly text: string | null
+  readonly heading?: true | undefined
+}
+
 export class ActivityFeed {
   #all: readonly ActivityEntry[] = []
   #count = 0
@@ -13,16 +21,13 @@ export class ActivityFeed {
     return this.#all
   }
 
-  /** `text` is the item's text. It is null while the tab switches clusters, if the displayed copy does not have the item yet. */
-  add(
-    command: Command,
-    { by, item, text }: { readonly by: Person | null; readonly item: ItemId | null; readonly text: string | null },
-  ): void {
+  add(command: Command, { by, item, text, heading }: Subject): void {
     const did = verbOf(command)
     if (did === null) return
-    const what = command.type === 'rename' ? command.name : (text ?? ('text' in command ? command.text : null))
+    const what =
+      command.type === 'rename' ? command.name : command.type === 'sort' ? '' : (text ?? ('text' in command ? command.text : null))
     if (what === null) return
-    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what }].slice(-MAX_ENTRIES)
+    this.#all = [...this.#all, { number: ++this.#count, by, did, item, what, ...(heading && { heading }) }].slice(-MAX_ENTRIES)
   }
 }
 
@@ -31,7 +36,10 @@ function verbOf(command: Command): ActivityEntry['did'] | null {
   const did = {
     add: 'added',
     edit: 'edited',
+    convert: 'edited',
     move: 'moved',
+    sort: 'sorted',
+    clear: null,
     delete: 'deleted',
     restore: 'added',
     rename: 'renamed',

@@ -73,8 +73,8 @@ export class Deletions {
     for (const deleted of missing.toReversed()) after = this.#add(deleted, after, submit) ?? after
   }
 
-  #add({ item: { id, text, done, holder }, setBy }: Deleted, after: Anchor, submit: Submit): ItemId | null {
-    const added = submit({ type: 'add', after, text })
+  #add({ item: { id, text, done, holder, heading }, setBy }: Deleted, after: Anchor, submit: Submit): ItemId | null {
+    const added = submit({ type: 'add', after, text, ...(heading && { heading }) })
     if (added === null) return null
     const ticked = done ? submit({ type: 'check', id: added, done }) : null
     const isMine = holder !== undefined && this.#isOwn(sessionOf(holder)?.[0] ?? '')
@@ -98,6 +98,7 @@ export class Deletions {
     const renamed = { ...command }
     if ('id' in renamed) Object.assign(renamed, { id: newest(renamed.id) })
     if ('after' in renamed) Object.assign(renamed, { after: newest(renamed.after) })
+    if ('section' in renamed && renamed.section !== undefined) renamed.section = newest(renamed.section)
     if ('from' in renamed) Object.assign(renamed, { from: newest(renamed.from) })
     if ('back' in renamed && renamed.back !== undefined)
       Object.assign(renamed, { back: { from: newest(renamed.back.from), to: newest(renamed.back.to) } })

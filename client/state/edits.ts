@@ -1,9 +1,10 @@
 /** The user's edits: submits commands, keeps undo and redo, and remembers what was refused. */
 import type { PendingCommand } from '../../shared/host/proposals.ts'
-import type { ListClientApi } from '../../shared/list-client/queries.ts'
-import type { ListReplica } from '../../shared/list-client/list-replica.ts'
+import { allowsSections, type ListClientApi } from '../../shared/list-client/queries.ts'
+import { headingAsText, type ListReplica } from '../../shared/list-client/list-replica.ts'
 import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
-import { commandId, END, forLevel } from '../../shared/list/commands.ts'
+import { SECTION_LEVEL } from '../../shared/limits.ts'
+import { commandId, END, forLevel, levelOf } from '../../shared/list/commands.ts'
 import type { Back, Command, CommandId, CommandResult, ItemId, Refusal } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
 import { overlay, visibleBefore, visibleItem } from '../../shared/list/optimistic.ts'
@@ -11,11 +12,13 @@ import type { OptimisticList } from '../../shared/list/optimistic.ts'
 import type { List } from '../../shared/list/list.ts'
 import { inverse } from '../../shared/list/undo.ts'
 import { bytesOf } from '../tab/encode-command.ts'
+import { parseHeading } from '../text/heading.ts'
 import type { Additions, Item, NewItem, StepSummary, Person, EditRefusal, ReturnedText, EditBase, Toast, ToastId, Action } from '../view.ts'
 import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
 import { Refusals, visibleRefusal } from './refused-edits.ts'
+import { countItems, placeAfter, placeInSection, placeOfHeading } from './sections.ts'
 import { isChangedBeyondTick, StepOutcome, type AuthorOf } from './step-outcome.ts'
 
 /** The most steps that can be undone. */
@@ -66,6 +69,8 @@ export class Edits {
   readonly #unapplied = new Set<CommandId>()
   /** For each command of an undo step, the command that it reverts. */
   readonly #reverts = new WeakMap<Command, CommandId>()
+  /** Pending commands that need level 6. If the list cannot rise, they are downgraded or skipped before their result arrives. */
+  readonly #needSections = new Set<CommandId>()
   #nextToast: ToastId = 1
   /** The item that was added last. */
   #added: ItemId | null = null
@@ -109,6 +114,8 @@ export class Edits {
     const key = `${replica.lastApplied} ${proposals.nextSeq} ${proposals.count}`
     if (this.#overlay?.key !== key || this.#overlay.of !== replica) {
       const pending = pendingCommands(this.#client)
+      // Includes commands from before a reload.
+      for (const { command, id } of pending) if (levelOf(command) === SECTION_LEVEL) this.#needSections.add(id)
       const own = pending.flatMap(({ command, id, pending: one }) => {
         const item = subjectOf(command, id)
         return item === null ? [] : [{ item, pending: one }]
@@ -129,30 +136,32 @@ export class Edits {
     duplicates: DuplicateLines = {},
   ): void {
     const isThere = follows && this.view().overlay.list.order.find(this.#added ?? '') !== null
-    const step = this.#submitSequence((submit, list) => this.#addAll(submit, list, isThere ? this.#added : after, items, duplicates))
-    const isBulk = items.length > (stood === null ? BULK_ADD_THRESHOLD : 1)
-    this.#finish(step, 'add', this.#addSummary(items.length, isBulk, duplicates), { stood })
+    const lines = this.#supported(items)
+    const step = this.#submitSequence((submit, list) => this.#addAll(submit, list, isThere ? this.#added : after, lines, duplicates))
+    const isBulk = lines.length > (stood === null ? BULK_ADD_THRESHOLD : 1)
+    this.#finish(step, 'add', this.#addSummary(countItems(lines), isBulk, duplicates), { stood })
+    if (lines !== items) this.toast({ is: 'older-member' })
   }
 
   /**
    * The first pasted item replaces the text of item `id`, and the others are added below it. `isSplit` means that the user split one line.
    */
-  paste(
-    id: ItemId,
-    { revision, was }: EditBase,
-    [first, ...more]: readonly NewItem[],
-    isSplit = false,
-    duplicates: DuplicateLines = {},
-  ): void {
+  paste(id: ItemId, { revision, was }: EditBase, items: readonly NewItem[], isSplit = false, duplicates: DuplicateLines = {}): void {
+    const lines = this.#supported(items)
+    const [first, ...more] = lines
     if (first === undefined) return
     const step = this.#submitSequence((submit, list) => {
       // A split has no new text, so it must not overwrite what others wrote.
       submit({ type: 'edit', id, revision, was, text: first.text, ...(isSplit && unlessChanged(list, id, 'text')) })
+      // A ticked line is an item, even if it is pasted into a heading.
+      const isHeading = visibleItem(list, id)?.heading === true
+      if (isHeading ? first.done : first.heading) submit({ type: 'convert', id, heading: !isHeading })
       if (first.done) submit({ type: 'check', id, done: true })
       this.#addAll(submit, list, id, more, duplicates)
     })
-    const summary = this.#addSummary(more.length, more.length > 0 && !isSplit, duplicates)
+    const summary = this.#addSummary(countItems(more), more.length > 0 && !isSplit, duplicates)
     this.#finish(step, 'edit', summary, { rows: isSplit && this.#added !== null ? [id, this.#added] : [] })
+    if (lines !== items) this.toast({ is: 'older-member' })
   }
 
   join({ id, below, to, revision, was, text }: Omit<Extract<Action, { do: 'join' }>, 'do'>): void {
@@ -169,13 +178,46 @@ export class Edits {
     this.#pushUndo(back === null ? [] : [back], label, null)
   }
 
+  /** A heading moves with its section. */
+  move(id: ItemId, after: ItemId | null): void {
+    this.do({ type: 'move', id, ...placeAfter(this.view().overlay.list, after) }, 'move')
+  }
+
+  /** An item such as "Dairy:" loses its colon or hash sign when it becomes a heading. */
+  convert(id: ItemId, heading: boolean): void {
+    const item = visibleItem(this.view().overlay.list, id)
+    if (item === null || heading === (item.heading === true) || !this.#requireSections()) return
+    const text = (heading ? parseHeading(item.text) : null) ?? item.text
+    const step = this.#submitSequence((submit) => {
+      submit({ type: 'convert', id, heading })
+      if (text !== item.text) submit({ type: 'edit', id, revision: item.revision, was: item.text, text })
+    })
+    this.#finish(step, 'edit', null)
+  }
+
+  /** Resolves once the command is submitted, or a toast says why there is none. */
+  async sort(locale: string): Promise<void> {
+    if (!this.#requireSections()) return
+    const loaded = await import('../tab/sort-by-text.ts').catch(() => null)
+    if (loaded === null) return void this.toast({ is: 'not-loaded' })
+    const command = loaded.sortByText(this.view().overlay.list, locale)
+    if (command === null) return void this.toast({ is: 'already-sorted' })
+    const step = this.#submitSequence((submit) => submit(command))
+    this.#finish(step, 'sort', { is: 'sorted' })
+  }
+
+  /** Cannot be undone. */
+  clearSuggestions(): void {
+    if (this.#requireSections()) this.do({ type: 'clear' }, 'clear')
+  }
+
   /** `was`: the text that the user saw, if it may differ from the list's. */
   delete(id: ItemId, was?: string): void {
     const item = visibleItem(this.view().overlay.list, id)
     const text = was ?? item?.text ?? ''
     const seen = conditionOf({ id, text, done: item?.done === true })
     const step = this.#submitSequence((submit) => submit({ type: 'delete', id, if: [seen] }))
-    if (step.inverses.length > 0) this.#finish(step, 'delete', { is: 'deleted', text })
+    if (step.inverses.length > 0) this.#finish(step, 'delete', { is: 'deleted', text, ...(item?.heading && { heading: true }) })
   }
 
   allDone(what: 'untick-done' | 'delete-done'): void {
@@ -221,9 +263,9 @@ export class Edits {
     const refused = this.#refused.get(id)
     if (refused === undefined) return
     this.#refused.delete(id)
-    const { text } = refused.item
+    const { text, heading } = refused.item
     const there = visibleItem(this.view().overlay.list, id)
-    if (there === null) this.add(refused.after, [{ text, done: false }])
+    if (there === null) this.add(refused.after, [{ text, done: false, ...(heading && { heading }) }])
     else this.do({ type: 'edit', id, revision: there.revision, was: there.text, text }, 'edit')
   }
 
@@ -263,6 +305,8 @@ export class Edits {
     const id = commandId(session, seq)
     const known = this.#outcomes.get(id)
     this.#outcomes.delete(id)
+    const isBlocked = this.#needSections.delete(id) && this.#client.replica.level < SECTION_LEVEL
+    if (isBlocked && (result.ok || result.reason === 'skipped')) this.toast({ is: 'older-member' })
     if (result.ok) {
       this.#unapplied.delete(id)
       if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'left-alone')) {
@@ -312,18 +356,33 @@ export class Edits {
   #addAll(submit: Submit, list: List, after: ItemId | null, items: readonly NewItem[], { untick = [] }: DuplicateLines): void {
     for (const { id } of untick) submit({ type: 'check', id, done: false })
     this.#added = after
-    for (const { text, done } of items) {
-      const id = submit({ type: 'add', after: this.#added, text })
+    for (const { text, done, heading, section } of items) {
+      const remembered = heading ? null : placeInSection(list, section)
+      const place = remembered ?? (heading ? placeOfHeading : placeAfter)(list, this.#added)
+      const id = submit({ type: 'add', ...place, text, ...(heading && { heading }) })
       // A refused line is no anchor: the lines below it would be refused too.
       if (id === null || list.order.find(id) === null) continue
-      if (done) submit({ type: 'check', id, done })
-      this.#added = id
+      if (done && !heading) submit({ type: 'check', id, done })
+      if (remembered === null) this.#added = id
     }
+  }
+
+  /** Returns `items` itself, unless an older member rules out their headings. Those then become items that end in a colon. */
+  #supported(items: readonly NewItem[]): readonly NewItem[] {
+    if (countItems(items) === items.length || allowsSections(this.#client)) return items
+    return items.map((item) => (item.heading ? { text: headingAsText(item.text), done: false } : item))
+  }
+
+  /** Returns false, and tells the user, if an older member rules out the commands of level 6. */
+  #requireSections(): boolean {
+    const isAllowed = allowsSections(this.#client)
+    if (!isAllowed) this.toast({ is: 'older-member' })
+    return isAllowed
   }
 
   #addSummary(count: number, isBulk: boolean, { untick = [], skipped = [], repeated = [] }: DuplicateLines): StepSummary | null {
     const hasDuplicates = untick.length + skipped.length + repeated.length > 0
-    return isBulk || hasDuplicates ? { is: 'added', count, untick, skipped, repeated, after: this.#added } : null
+    return (isBulk && count > 0) || hasDuplicates ? { is: 'added', count, untick, skipped, repeated, after: this.#added } : null
   }
 
   /** True if the item that this `deleted` toast is about has been restored. */
@@ -351,7 +410,9 @@ export class Edits {
     const last = agreed.view().items.at(-1)?.id ?? null
     const wanted = command.type !== 'add' ? visibleBefore(agreed, item) : command.after === END ? last : command.after
     const done = command.type !== 'check' && agreed.order.find(item)?.item.done === true
-    const drawn: Item = { id: item, text, revision: 0, done, standing: { is: 'refused', why, by: this.#deletedBy(item) } }
+    const heading = command.type === 'add' ? command.heading : agreed.order.find(item)?.item.heading
+    const standing = { is: 'refused', why, by: this.#deletedBy(item) } as const
+    const drawn: Item = { id: item, text, revision: 0, done, ...(heading && { heading }), standing }
     this.#refused.set(item, { item: drawn, after: wanted })
   }
 
@@ -370,7 +431,7 @@ export class Edits {
       if (isBroken) return null
       const command = withRowConditions(rows, wanted, list)
       const { id, back } = this.#submit(command, list)
-      const result = id === null ? null : list.apply(this.#client.replica.level, command, { id })
+      const result = id === null ? null : list.apply(Math.max(this.#client.replica.level, levelOf(command)), command, { id })
       const reason: Refusal | null = result === null ? 'too-long' : result.ok ? null : result.reason
       const key = id ?? `unsent.${this.#nextToast++}`
       outcome.submitted(command, key)
@@ -397,6 +458,7 @@ export class Edits {
       return { id: null, back: null }
     }
     const id = commandId(given.session, given.seq)
+    if (levelOf(command) === SECTION_LEVEL) this.#needSections.add(id)
     const slot = command.type === 'delete' || command.type === 'restore' || command.type === 'check' ? before.order.find(command.id) : null
     if (slot !== null) this.#deletions.remember(slot)
     // A command is applied only after it is persisted, so `before` is still what the user saw.

@@ -32,7 +32,12 @@ export function historyOf(slot: Slot, past: ListHistory, personOf: (command: Com
   for (const what of ['holder', 'presence', 'done', 'text'] as const) {
     const by = changedBy(slot, what)
     if (by !== id && !known.some(({ did }) => CHANGES[did] === what))
-      deeds.push({ did: stateOf(slot, what), by: personOf(by), at: null, text: what === 'text' ? now : null })
+      deeds.push({
+        did: what === 'done' ? lastTickOf(slot, past) : stateOf(slot, what),
+        by: personOf(by),
+        at: null,
+        text: what === 'text' ? now : null,
+      })
   }
   const isWhole = past.isWhole(id)
   const isFirst = isWhole || revision === 1
@@ -55,10 +60,18 @@ export function deletedAt(past: ListHistory | null, item: CommandId): Millis | n
 
 /** The event that left this property as it is. */
 export function stateOf({ item, deleted }: Slot, what: Exclude<keyof Setters, 'place'>): keyof typeof CHANGES {
-  if (what === 'text') return 'edited'
+  if (what === 'text' || (what === 'done' && item.heading)) return 'edited'
   if (what === 'done') return item.done ? 'finished' : 'reopened'
   if (what === 'presence') return deleted ? 'deleted' : 'restored'
   return item.holder === undefined ? 'returned' : 'took'
+}
+
+/** Converting a heading to an item has the setter of an untick, but the list's history has no event for it. */
+function lastTickOf(slot: Slot, past: ListHistory | null): 'finished' | 'reopened' | 'edited' {
+  const { id, done, heading } = slot.item
+  if (done) return 'finished'
+  const isRecorded = past !== null && past.addedAt(id) !== null && past.isWhole(id)
+  return heading || (isRecorded && !past.of(id).some(({ did }) => did === 'reopened')) ? 'edited' : 'reopened'
 }
 
 /** Converts log minutes to a timestamp. Capped at now, because another device's clock may be ahead. */
@@ -81,7 +94,14 @@ export function attributionOf(client: Pick<ListClientApi, 'replica'>, people: Pe
     deletedBy,
     deleted() {
       const all = [...client.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
-      return all.map(({ id, text, done }) => ({ id, text, done, by: deletedBy(id), at: deletedAt(client.replica.agreed.past, id) }))
+      return all.map(({ id, text, done, heading }) => ({
+        id,
+        text,
+        done,
+        ...(heading && { heading }),
+        by: deletedBy(id),
+        at: deletedAt(client.replica.agreed.past, id),
+      }))
     },
     history(id) {
       const { past } = client.replica.agreed
@@ -94,7 +114,7 @@ export function attributionOf(client: Pick<ListClientApi, 'replica'>, people: Pe
       const steps = [
         ['added', id],
         ['edited', changedBy(slot, 'text')],
-        [slot.item.done ? 'finished' : 'reopened', changedBy(slot, 'done')],
+        [lastTickOf(slot, client.replica.agreed.past), changedBy(slot, 'done')],
       ] as const
       return steps.flatMap(([did, command]) => {
         const by = did !== 'added' && command === id ? null : personOf(command)

@@ -54,10 +54,11 @@ export class LegacyPreview {
     const replica = new ListReplica(REPLICA)
     if (!replica.restore(lent.bytes) || replica.stop !== null || replica.lastApplied !== lent.index) return
     const { name, items } = replica.agreed.view()
-    const drawn = items.map(({ id, text, revision, done }): Item => {
+    const drawn = items.map(({ id, text, revision, done, heading }): Item => {
       const before = this.#items.get(id)
-      const isSame = before !== undefined && before.text === text && before.revision === revision && before.done === done
-      return isSame ? before : { id, text, revision, done, standing: { is: 'agreed' } }
+      const isSame =
+        before !== undefined && before.text === text && before.revision === revision && before.done === done && before.heading === heading
+      return isSame ? before : { id, text, revision, done, ...(heading && { heading }), standing: { is: 'agreed' } }
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
     const from = connectedTabsOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }

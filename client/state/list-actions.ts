@@ -26,11 +26,13 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
     case 'seen-first':
       return list.takes.action(action)
     case 'move':
-      return edits.do({ type: 'move', id: action.id, after: action.after }, 'move')
+      return edits.move(action.id, action.after)
     case 'convert':
+      return edits.convert(action.id, action.heading)
     case 'sort':
+      return void edits.sort(action.locale).then(list.changed)
     case 'clear-suggestions':
-      return
+      return edits.clearSuggestions()
     case 'rename':
       return edits.do({ type: 'rename', name: action.name }, 'rename')
     case 'untick-done':

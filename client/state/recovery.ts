@@ -132,6 +132,9 @@ function describeConflict({ id, what, use: [command, ...more] }: Conflict, list:
       if (command.type === 'check') return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
       return { id, is: what === 'place' ? 'place' : 'deleted', item: command.id, text }
     }
+    case 'convert':
+    case 'sort':
+    case 'clear':
     case 'skip':
     case undefined:
       return null

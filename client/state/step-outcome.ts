@@ -77,7 +77,7 @@ export class StepOutcome {
       case 'added':
         return {
           ...summary,
-          count: summary.count - failures.filter(({ command }) => command.type === 'add').length,
+          count: summary.count - failures.filter(({ command }) => command.type === 'add' && !command.heading).length,
           untick: summary.untick?.filter(({ id }) => !failed.has(id)) ?? [],
         }
     }
@@ -90,6 +90,7 @@ function isAsWanted(command: Command, list: List): boolean {
   if (command.type === 'rename') return command.name === list.name
   const slot = 'id' in command ? list.order.find(command.id) : null
   if (slot === null || slot.deleted) return command.type === 'delete'
+  if (command.type === 'convert') return command.heading === (slot.item.heading === true)
   return command.type === 'restore' || (command.type === 'check' && command.done === slot.item.done)
 }
 

@@ -4,6 +4,7 @@ import type { Consistency, ListRead } from '../../shared/list-client/list-client
 import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { END } from '../../shared/list/commands.ts'
+import type { Item } from '../../shared/list/list.ts'
 import type { TransitionListeners, TimedTransition } from './browser.ts'
 import type { OpenList } from './open-list.ts'
 
@@ -14,14 +15,25 @@ export interface ConsoleItem {
   readonly revision: number
   /** The id of the take command that holds the item. Absent if the item is free. */
   readonly holder?: string
+  /** The id of the heading that the item is under. Absent if there is no heading above it. */
+  readonly section?: string
 }
 
-/** The result of `read`, with items shaped as in `items()`. The reason is `no-list` if no list is open. */
+export interface ConsoleSection {
+  /** The id, text and revision of the section's heading. */
+  readonly id: string
+  readonly text: string
+  readonly revision: number
+  readonly items: readonly ConsoleItem[]
+}
+
+/** The result of `read`, with items and sections shaped as in `items()` and `sections()`. `sections` is absent if there are none. The reason is `no-list` if no list is open. */
 export type ConsoleRead =
-  | (Omit<ListRead, 'items'> & { readonly items: readonly ConsoleItem[] })
+  | (Omit<ListRead, 'items'> & { readonly items: readonly ConsoleItem[]; readonly sections?: readonly ConsoleSection[] })
   | { readonly ok: false; readonly reason: 'no-list' }
 
-export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' }
+/** `older-member`: a member runs a build without headings and sorting. */
+export type ConsoleResult = CommandResult | { readonly ok: false; readonly reason: 'no-list' | 'older-member' }
 
 /**
  * `received`: a command is in this tab's log but may still be overwritten. `agreed`: this tab has applied it. `changed`: the result of
@@ -35,8 +47,10 @@ export type FlotillaEvent =
 export interface Flotilla {
   /** The state of this tab's node and cluster. Null if no list is open. */
   status(): Status | null
-  /** The agreed items, in order. Empty if no list is open. */
+  /** The agreed items, in order and without headings. Empty if no list is open. */
   items(): readonly ConsoleItem[]
+  /** The agreed headings with their items, in order. Items above the first heading are in none of them. */
+  sections(): readonly ConsoleSection[]
   /** Reads the agreed list. The default, 'linearizable', includes everything that was agreed in any tab before this call. */
   read(consistency?: Consistency): Promise<ConsoleRead>
   /** Commands that are not agreed yet, in the order of submission. */
@@ -46,6 +60,12 @@ export interface Flotilla {
    * result once it is agreed, or with the reason `no-list` if no list is open.
    */
   add(text: string, afterId?: string | null): Promise<ConsoleResult>
+  /** Adds a heading, placed as by `add`. `edit`, `move` and `delete` accept its id. It moves with its items, and is deleted without them. */
+  addHeading(text: string, afterId?: string | null): Promise<ConsoleResult>
+  /** Turns an item into a heading, or a heading into an item. The text stays as it is. */
+  convert(id: string, heading: boolean): Promise<ConsoleResult>
+  /** Sorts the agreed items of each section by the collation of `locale`, by default the browser's. Submits nothing if they are sorted. */
+  sort(locale?: string): Promise<ConsoleResult>
   edit(id: string, text: string): Promise<ConsoleResult>
   check(id: string, done: boolean): Promise<ConsoleResult>
   move(id: string, afterId: string | null): Promise<ConsoleResult>
@@ -77,16 +97,20 @@ export type Listeners = Set<(event: FlotillaEvent) => void>
 /** `current` returns the open list, if there is one. */
 export function makeConsole(current: () => OpenList | null, listeners: Listeners, transitionListeners: TransitionListeners): Flotilla {
   const submit = async (command: Command): Promise<ConsoleResult> => current()?.submit(command) ?? { ok: false, reason: 'no-list' }
-  const find = (id: string): ConsoleItem | undefined => items().find((item) => item.id === id)
-  const items = (): readonly ConsoleItem[] => plainItems(current()?.client.replica.agreed.view().items ?? [])
+  const submitForSections = async (command: Command): Promise<ConsoleResult> =>
+    current()?.allowsSections() === false ? { ok: false, reason: 'older-member' } : submit(command)
+  const rows = (): readonly Item[] => current()?.client.replica.agreed.view().items ?? []
+  const find = (id: string): Item | undefined => rows().find((item) => item.id === id)
   return {
     status: () => current()?.client.status ?? null,
-    items,
+    items: () => contentsOf(rows()).items,
+    sections: () => contentsOf(rows()).sections,
     read: async (consistency = 'linearizable') => {
       const open = current()
       if (open === null) return { ok: false, reason: 'no-list' }
       const read = await open.client.read(consistency)
-      return { ...read, items: plainItems(read.items) }
+      const { items, sections } = contentsOf(read.items)
+      return { ...read, items, ...(sections.length > 0 && { sections }) }
     },
     pending: () => {
       const client = current()?.client
@@ -94,6 +118,15 @@ export function makeConsole(current: () => OpenList | null, listeners: Listeners
       return pendingCommands(client).map(({ command, session, seq }) => ({ ...command, session, seq }))
     },
     add: (text, afterId = END) => submit({ type: 'add', after: afterId, text }),
+    addHeading: (text, afterId = END) => submitForSections({ type: 'add', after: afterId, text, heading: true }),
+    convert: (id, heading) => submitForSections({ type: 'convert', id, heading }),
+    sort: async (locale) => {
+      const { sortByText } = await import('./sort-by-text.ts')
+      const list = current()?.client.replica.agreed
+      if (list === undefined) return { ok: false, reason: 'no-list' }
+      const command = sortByText(list, locale)
+      return command === null ? { ok: true, id: null, revision: null, overwrote: false } : submitForSections(command)
+    },
     edit: (id, text) => submit({ type: 'edit', id, revision: find(id)?.revision ?? 1, text }),
     check: (id, done) => submit({ type: 'check', id, done }),
     move: (id, afterId) => submit({ type: 'move', id, after: afterId }),
@@ -109,20 +142,36 @@ export function makeConsole(current: () => OpenList | null, listeners: Listeners
       return () => void listeners.delete(listener)
     },
     transitions: (listener) => {
-      const guardedListener = (transition: TimedTransition): void => {
-        try {
-          listener(transition)
-        } catch (error) {
-          // This runs inside a node's step, which a script's exception must not interrupt.
-          reportError(error)
-        }
-      }
+      const guardedListener = guarded(listener)
       transitionListeners.add(guardedListener)
       return () => void transitionListeners.delete(guardedListener)
     },
   }
 }
 
-function plainItems(items: readonly ConsoleItem[]): readonly ConsoleItem[] {
-  return items.map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) }))
+/** Listeners run inside a node's step, which a script's exception must not interrupt. */
+function guarded(listener: (transition: TimedTransition) => void): (transition: TimedTransition) => void {
+  return (transition) => {
+    try {
+      listener(transition)
+    } catch (error) {
+      reportError(error)
+    }
+  }
+}
+
+function contentsOf(rows: readonly Item[]): { readonly items: readonly ConsoleItem[]; readonly sections: readonly ConsoleSection[] } {
+  const items: ConsoleItem[] = []
+  const sections: (ConsoleSection & { readonly items: ConsoleItem[] })[] = []
+  for (const { id, text, done, revision, holder, heading } of rows) {
+    if (heading) {
+      sections.push({ id, text, revision, items: [] })
+      continue
+    }
+    const section = sections.at(-1)
+    const item = { id, text, done, revision, ...(holder !== undefined && { holder }), ...(section && { section: section.id }) }
+    items.push(item)
+    section?.items.push(item)
+  }
+  return { items, sections }
 }

@@ -12,6 +12,7 @@ import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { ListClient, type ListClientEvents } from '../../shared/list-client/list-client.ts'
+import { allowsSections } from '../../shared/list-client/queries.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
@@ -43,6 +44,8 @@ export interface OpenList {
   hasMetOlder(this: void): boolean
   /** True if connected tabs support only newer protocols. */
   isTooOld(): boolean
+  /** False if a member runs a build without headings and sorting. */
+  allowsSections(): boolean
   /** Resolves once the command is agreed or refused. */
   submit(command: Command): Promise<CommandResult>
   /** Sends the farewell to the peers. The locks are released last. */
@@ -99,6 +102,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     },
     hasMetOlder: () => hasMetOlder,
     isTooOld: () => client.host.refusedBy === 'protocol',
+    allowsSections: () => allowsSections(client),
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
       requests.close()

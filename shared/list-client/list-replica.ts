@@ -1,7 +1,7 @@
 /** The replica of a list in one tab. It also reports applied commands and unions to the page. */
 import type { PendingCommand } from '../host/proposals.ts'
 import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings } from '../host/hosted-replica.ts'
-import { CONDITION_LEVEL, CONFLICT_LEVEL, SECTION_LEVEL } from '../limits.ts'
+import { CONDITION_LEVEL, CONFLICT_LEVEL, LIMITS, SECTION_LEVEL } from '../limits.ts'
 import {
   commandId,
   forLevel,
@@ -99,7 +99,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
   /** Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level. */
   override reworded(bytes: Uint8Array): Uint8Array | null {
     const command = this.read(bytes) === null ? this.readOwn(bytes) : null
-    const older = command === null ? null : withoutSection(command)
+    const older = command === null ? null : withoutSections(command)
     return older === null || levelOf(older) > this.level ? null : packCommand(forLevel(this.level, older))
   }
 
@@ -209,8 +209,17 @@ export class ListReplica extends HostedReplica<CommandResult> {
   }
 }
 
-/** A list below level 6 has no headings, so an item needs no section there. */
-function withoutSection(command: Command): Command {
+/** The text of a heading in a list that cannot have headings. */
+export function headingAsText(text: string): string {
+  return text.length < LIMITS.itemText ? `${text}:` : text
+}
+
+/** A list below level 6 has no sections. A new heading becomes an item there, so that its text and the adds below it are not lost. */
+function withoutSections(command: Command): Command {
+  if (command.type === 'add' && command.heading) {
+    const { heading: _, ...item } = command
+    return withoutSections({ ...item, text: headingAsText(item.text) })
+  }
   if (command.type !== 'add' && command.type !== 'move') return command
   const { section: _, ...rest } = command
   return rest

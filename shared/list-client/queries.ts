@@ -3,6 +3,7 @@ import type { RemoteCaret } from '../host/carets.ts'
 import type { Lent } from '../host/state-transfer.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { NodeId, TabId } from '../host/ports.ts'
+import { SECTION_LEVEL } from '../limits.ts'
 import { commandId } from '../list/commands.ts'
 import type { CommandId } from '../list/commands.ts'
 import type { Person } from '../supervisor/ports.ts'
@@ -14,13 +15,18 @@ import type { Caret } from '../wire/caret-frame.ts'
 import type { Device } from '../wire/hello.ts'
 import type { Voter } from '../wire/state-transfer.ts'
 import type { NodeReport } from '../wire/report.ts'
-import type { ListSupervisor } from './recovery-strategy.ts'
+import { reachableLevel, type ListSupervisor } from './recovery-strategy.ts'
 
 export type ListClientApi = Pick<
   ListSupervisor,
   'replica' | 'proposals' | 'host' | 'status' | 'phase' | 'hadStored' | 'storageError' | 'enqueue'
 >
 export type Hosting = Pick<ListClientApi, 'host'>
+
+/** False if a member runs a build without headings and sorting. A tab without a node does not know the members, and leaves it to the leader. */
+export function allowsSections(client: Pick<ListClientApi, 'host' | 'replica'>): boolean {
+  return client.host.main === null || reachableLevel(client) >= SECTION_LEVEL
+}
 
 interface TabInfo {
   readonly device: Device | null

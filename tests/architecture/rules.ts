@@ -84,6 +84,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
       'shared/wire/report.ts',
       'shared/limits.ts',
       'client/tab',
+      'client/text/heading.ts',
       ...BELOW_UI,
     ],
     packages: ['svelte'],

@@ -149,6 +149,9 @@ export abstract class RowEditing {
     const { editing } = this
     const item = above === null ? undefined : this.item(above)
     if (editing === null || item === undefined || this.ghost.is(above)) return
+    // The texts of a heading and an item are never joined. An empty row is still removed.
+    const isAtHeading = item.heading || (editing.what === 'item' && this.item(editing.id)?.heading)
+    if (isAtHeading && editing.text !== '') return
     const { text, caret } = joinLines(item.text, editing.text)
     if (text.length > TEXT_MAX || (editing.what === 'draft' && editing.isAdded)) return
     const joined: Editing = { what: 'item', id: item.id, revision: item.revision, from: item.text, text, caret }
