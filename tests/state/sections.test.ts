@@ -1,5 +1,5 @@
 /** The user's actions on a list with headings, and Sort A to Z. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { historyOf } from '../../client/state/item-history.ts'
 import { makeConsole } from '../../client/tab/console.ts'
@@ -14,8 +14,11 @@ import { Machine } from '../supervisor/machine.ts'
 
 /** Rows are written as "#Dairy ✓Milk Eggs". */
 const linesOf = (rows: string): readonly NewItem[] =>
-  rows.split(' ').map((row) => ({ text: row.replace(/^[#✓]/, ''), done: row.startsWith('✓'), ...(row.startsWith('#') && { heading: true }) }))
-const rowsOf = (items: readonly NewItem[]): string => items.map(({ text, done, heading }) => `${heading ? '#' : done ? '✓' : ''}${text}`).join(' ')
+  rows
+    .split(' ')
+    .map((row) => ({ text: row.replace(/^[#✓]/, ''), done: row.startsWith('✓'), ...(row.startsWith('#') && { heading: true }) }))
+const rowsOf = (items: readonly NewItem[]): string =>
+  items.map(({ text, done, heading }) => `${heading ? '#' : done ? '✓' : ''}${text}`).join(' ')
 
 /** A page with these agreed rows. With `hasOlder`, its leader is a tab that cannot apply level 6. */
 async function open(rows: string, hasOlder = false) {
@@ -42,11 +45,10 @@ async function open(rows: string, hasOlder = false) {
   /** Acts on the list as it is shown now, while `other` comes first in the log. */
   const concurrently = (other: Command, act: () => void): void => {
     const seen = edits.view()
-    const { view } = edits
     void submit(other)
-    edits.view = () => seen
+    const stale = vi.spyOn(edits, 'view').mockReturnValue(seen)
     act()
-    edits.view = view
+    stale.mockRestore()
   }
   const list = { client, submit, allowsSections: () => allowsSections(client) } as unknown as OpenList
   const flotilla = makeConsole(() => list, new Set(), new Set())
@@ -168,7 +170,7 @@ test('with an older member, a heading is added as an item, and every action on s
   ]
   for (const act of actions) {
     edits.removeToasts('older-member')
-    await act()
+    await Promise.resolve(act())
     expect(edits.toasts).toMatchObject([{ is: 'older-member' }])
     expect(await agreed()).toBe('Tent Dairy: Milk')
   }
