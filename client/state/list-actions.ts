@@ -1,10 +1,13 @@
 /** Dispatches the user's actions on the open list. */
 import { moveCaret } from '../../shared/list-client/queries.ts'
-import type { ItemId, Action } from '../view.ts'
+import type { ItemId, Action, RecoveryAction } from '../view.ts'
 import type { Edits } from './edits.ts'
 import { restoreTextCommands } from './item-history.ts'
 import type { ListState } from './list-state.ts'
 import type { PageAction } from './page-actions.ts'
+
+/** The actions that concern the list's cluster and its notices, not its items. */
+type ClusterAction = RecoveryAction | Extract<Action, { do: 'dismiss-notice' | 'end-lab' }>
 
 export function dispatchListAction(list: ListState, action: Exclude<Action, PageAction>): void {
   const { edits } = list
@@ -57,6 +60,13 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
       return edits.sendAgain(action.toast)
     case 'dismiss-toast':
       return edits.dismissToast(action.toast)
+    default:
+      return dispatchClusterAction(list, action)
+  }
+}
+
+function dispatchClusterAction(list: ListState, action: ClusterAction): void {
+  switch (action.do) {
     case 'dismiss-notice':
       return list.dismiss(action.notice)
     case 'keep-on-server':

@@ -58,7 +58,8 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   },
   // Entry points and settings, which may import the three folders above.
   server: { ours: ['shared'], packages: ['node:'] },
-  'client/view.ts': { ours: [], packages: [] },
+  'client/view.ts': { ours: ['client/view-cluster.ts'], packages: [] },
+  'client/view-cluster.ts': { ours: [], packages: [] },
   'client/flags.ts': { ours: ['client/view.ts'], packages: [] },
   'client/network': { ours: ['shared'], packages: ['simple-peer'] },
   'client/storage': { ours: ['shared', 'client/flags.ts'], packages: ['idb'] },
