@@ -2,7 +2,7 @@
 import type { ImportedList } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
 import { fieldsOf, keyOf } from './fields.ts'
-import { byListName, withDistinctNames } from './record-lists.ts'
+import { asOneBoard, byListName, withDistinctNames, type NestedList } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
 
 /** A row's cells, keyed by column name. */
@@ -32,20 +32,28 @@ export function listsInRows(rows: readonly (readonly string[])[]): readonly Impo
     .map((row): Row => Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
     .filter(isTask)
     .map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))
-  const lists = withDistinctNames(byListName(tasks))
+  const isTrello = names[at]!.includes('cardname')
+  const lists = isTrello ? boardsOf(byListName(tasks)) : withDistinctNames(byListName(tasks))
   return tasks.some((task) => !isDeleted(task) && doneStateOf(task).source === 'unclear')
     ? lists.map((list) => ({ ...list, uncertain: true }))
     : lists
 }
 
-/** Todoist exports also contain settings and comment rows, which are skipped. Sections are imported as ordinary lines. */
+function boardsOf(lists: readonly NestedList[]): readonly ImportedList[] {
+  const boards = new Set(lists.map(({ folder }) => folder))
+  return Array.from(boards, (board) => asOneBoard(lists.filter(({ folder }) => folder === board), board))
+}
+
+/** Todoist exports also contain settings and comment rows, which are skipped. */
 function isTask({ indent, type = '' }: Row): boolean {
   return indent === undefined || /^(?:task|section)$/i.test(type)
 }
 
-function appSpecificFields({ indent, ischecklist = '', content = '' }: Row): Readonly<Record<string, unknown>> {
+function appSpecificFields({ indent, ischecklist = '', content = '', columnname }: Row): Readonly<Record<string, unknown>> {
   // In Todoist, a leading asterisk marks a task that has no checkbox.
   if (indent !== undefined) return { content: withoutFormatting(content.replace(/^\* /, '').replace(LABELS, '')) }
   const parts = ischecklist === 'Y' ? content.split(SUBTASK_START) : []
-  return { steps: parts.filter((part) => /^[▫▪]/.test(part)).map((part) => ({ text: part.slice(1), done: part.startsWith('▪') })) }
+  const steps = parts.filter((part) => /^[▫▪]/.test(part)).map((part) => ({ text: part.slice(1), done: part.startsWith('▪') }))
+  // TickTick calls a section a column.
+  return columnname === undefined ? { steps } : { steps, section: columnname }
 }

@@ -1,4 +1,5 @@
 /** Reads the fields of an exported record, however the app spells their names: "list_id", "listId" and "List ID" are the same field. */
+import { ITEM_COLUMN } from './table-header.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
@@ -38,7 +39,12 @@ export function valuesIn(value: unknown): readonly unknown[] | null {
 
 const hasOwnText = (record: Readonly<Record<string, unknown>>): boolean => TEXT.some((name) => typeof record[name] === 'string')
 
-export const textOf = (fields: Fields): string => textField(fields, TEXT)
+/** A record's text. A hand-written record may name the field in the user's language. */
+export function textOf(fields: Fields): string {
+  const isText = (key: string): boolean => typeof fields.get(key) === 'string' && ITEM_COLUMN.test(key)
+  return textField(fields, TEXT) || textField(fields, [...fields.keys()].filter(isText))
+}
+
 export const idOf = (fields: Fields): string => idField(fields, ID)
 
 /** The first of the named fields that is set, as a string, so that numeric and string ids compare equal. */

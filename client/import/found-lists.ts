@@ -1,7 +1,9 @@
 /** Collects the lists of all chosen files for a preview, and tells a sheet of notes from the lists beside it. */
+import { hasHeadings } from '../text/heading.ts'
 import type { ListCopy } from '../view.ts'
 import { listNameFromFile } from './file-names.ts'
 import { listsIn, type FileContent } from './parse.ts'
+import { headingOf } from './sections.ts'
 import { bareName } from './table-header.ts'
 import type { Table } from './table.ts'
 import { asLines, type ImportedLine } from './types.ts'
@@ -47,10 +49,11 @@ function looksLikeNotes(name: string, table: Table): boolean {
   return table.hasItemHeader ? isNamedSo && table.isProse : isNamedSo || table.isProse
 }
 
-/** The lines for importing several lists into one. Each list gets its name as a heading. */
+/** The lines for importing several files into one list. Each list gets its name as a heading, which is optional unless there are sections. */
 export function linesOfLists(lists: readonly FoundList[]): readonly ImportedLine[] {
+  const hasSections = lists.some(({ items, isNotes }) => !isNotes && hasHeadings(items))
   return lists.flatMap(({ name, items, isNotes }): readonly ImportedLine[] => [
-    { text: name, done: false, heading: true },
-    ...(isNotes ? items.map((item): ImportedLine => ({ ...item, heading: true, kind: 'note' })) : asLines(items)),
+    { ...headingOf(name), excluded: isNotes || !hasSections },
+    ...(isNotes ? items.map((item): ImportedLine => ({ ...item, excluded: true, kind: 'note' })) : asLines(items)),
   ])
 }

@@ -13,8 +13,8 @@ const OPENING_FENCE = /^\s*```[\w-]*\r?\n/
 const TABLE_NAME = /\.(?:csv|tsv|tab|xlsx)$/i
 /** A quoted cell, whose line breaks do not start rows. */
 const QUOTED_CELL = /(?<=^|[,;\t\r\n])"[^"]{0,40000}(?:""[^"]{0,40000}){0,1000}"/g
-/** The start of a list in Markdown (a top-level heading) or in a saved copy (a name, a blank line and a checkbox). */
-const LIST_START = /\n(?=# \S|\r?\n[^\r\n]+\r?\n\r?\n\[[ x]\])/
+/** The start of a list in Markdown (a top-level heading) or in a saved copy (a name, a blank line, and a checkbox or heading). */
+const LIST_START = /\n(?=# \S|\r?\n[^\r\n]+\r?\n\r?\n(?:\[[ x]\]|## ))/
 
 /** Null if the source has a line that is too long to be parsed. In JSON, calendars and markup, entries are counted instead of lines. */
 export function estimateLines(file: string, raw: string): LineCount | null {

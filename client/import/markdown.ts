@@ -1,10 +1,13 @@
 /** Reads lists from Markdown notes and documents. */
 import { cleanLine, linesIn } from '../text/clean.ts'
+import { HEADING_MARK, readHeading } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
+import type { NewItem } from '../view.ts'
 import { keyOf, type Fields } from './fields.ts'
 import { nameOf } from './record-lists.ts'
 import { doneStateOf } from './record-state.ts'
+import { headingOf } from './sections.ts'
 import type { ImportedLine, ImportedList } from './types.ts'
 
 /** A setext heading: text underlined with = or -. */
@@ -54,9 +57,16 @@ interface MarkdownPart {
   readonly level: number
 }
 
+interface ReadOptions {
+  /** Removes inline formatting from a line. */
+  readonly plain?: (text: string) => string
+  /** Whether the document's title was found elsewhere, so that its first heading starts a section. */
+  readonly hasTitle?: boolean
+}
+
 /**
- * If there are several top-level headings, each with list entries, each becomes its own list. Other headings between entries become
- * ordinary lines. In a document with entries, the surrounding prose is excluded by default.
+ * If there are several top-level headings, each with list entries, each becomes its own list. Other headings below the title start
+ * sections. In a document with entries, the surrounding prose is excluded by default.
  */
 export function listsInMarkdown(text: string): readonly ImportedList[] {
   const task = taskInNote(text, '')
@@ -81,7 +91,7 @@ export function taskInNote(text: string, untitled: string): readonly ImportedLin
   if (title === '' || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) return null
   const hasChecklist = hasBoxes(text)
   const body = listsInBody(text).flatMap(({ lines }) => lines)
-  return [{ text: title, done, heading: false }, ...body.map((line) => ({ ...line, heading: line.heading || !hasChecklist }))]
+  return [{ text: title, done, excluded: false }, ...body.map((line) => ({ ...line, excluded: line.excluded || !hasChecklist }))]
 }
 
 /** The top-level fields of the front matter that have a scalar value. */
@@ -97,12 +107,7 @@ function scalarOf(value: string): string {
   return /^".*"$/.test(line) ? line.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') : line
 }
 
-function listsInBody(text: string): readonly ImportedList[] {
-  return listsInLines(text).map(({ name, lines }) => ({
-    name: withoutFormatting(name),
-    lines: lines.map((line) => ({ ...line, text: withoutFormatting(line.text) })),
-  }))
-}
+const listsInBody = (text: string): readonly ImportedList[] => listsInLines(text, { plain: withoutFormatting })
 
 const hasEntries = (text: string): boolean => linesIn(text.replace(FRONT_MATTER, '')).some((line) => ENTRY.test(line))
 export const hasBoxes = (text: string): boolean => linesIn(text).some(hasBox)
@@ -120,8 +125,8 @@ function linkOf(content: string, address: string): string {
   return /^https?:/.test(address) && address !== content ? `${content} (${address})` : content
 }
 
-/** Like `listsInMarkdown`, but leaves inline formatting untouched. */
-export function listsInLines(text: string): readonly ImportedList[] {
+/** Like `listsInMarkdown`, but leaves inline formatting to `options.plain`. */
+export function listsInLines(text: string, options: ReadOptions = {}): readonly ImportedList[] {
   const normalized = text
     .replace(FRONT_MATTER, '')
     .replaceAll(COMMENT, '')
@@ -134,21 +139,36 @@ export function listsInLines(text: string): readonly ImportedList[] {
   const sections = starts.map((from, nth) => parts.slice(from, starts[nth + 1]))
   const [first = 0] = starts
   const areLists = sections.length > 1 && sections.every((section) => section.some(({ is }) => is === 'entries'))
-  if (!areLists || parts.slice(0, first).some(({ is }) => is === 'entries')) return [listOf(parts)]
-  return sections.map(listOf)
+  if (!areLists || parts.slice(0, first).some(({ is }) => is === 'entries')) return [listOf(parts, options)]
+  return sections.map((section) => listOf(section, { ...options, hasTitle: false }))
 }
 
-function listOf(parts: readonly MarkdownPart[]): ImportedList {
-  const title = parts.findIndex(({ is }) => is === 'heading')
+function listOf(parts: readonly MarkdownPart[], { plain = (text) => text, hasTitle = false }: ReadOptions): ImportedList {
+  const title = hasTitle ? -1 : titleIn(parts)
   const first = parts.findIndex(({ is }) => is === 'entries')
-  const isTitled = title >= 0 && (first < 0 || title < first)
-  return {
-    name: isTitled ? (linesOf(parts[title]!, true)[0]?.text ?? '') : '',
-    lines: parts.flatMap((part, at) => {
-      const isSection = part.is === 'heading' && at > first && parts[at + 1]?.is === 'entries'
-      return linesOf(part, first >= 0 && part.is !== 'entries' && !isSection)
-    }),
+  const read = parts.map((part, at) => itemsIn(part, plain, at === title))
+  // A line such as "Dairy:" directly above entries. A single one above the first entries only introduces the list.
+  const labels = new Set(parts.flatMap(({ is }, at) => (is === 'words' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])))
+  const hasLabels = [...labels].filter(({ heading }) => heading).length > 1
+  const isExcluded = (item: NewItem, at: number): boolean => {
+    if (parts[at]!.is === 'words') return first >= 0 && !(item.heading === true && labels.has(item) && (hasLabels || at > first))
+    // A heading above nothing but prose belongs to that prose.
+    const isAboveProse = parts[at + 1]?.is === 'words' && parts[at + 2]?.is !== 'entries'
+    return parts[at]!.is === 'heading' && first >= 0 && (at === title || isAboveProse)
   }
+  return {
+    name: read[title]?.[0]?.text ?? '',
+    lines: read.flatMap((items, at) => items.map((item) => ({ ...item, excluded: isExcluded(item, at) }))),
+  }
+}
+
+/** Index of the heading that names the list, or -1. It is above all entries, and is not the first of several sections of its level. */
+function titleIn(parts: readonly MarkdownPart[]): number {
+  const at = parts.findIndex(({ is }) => is !== 'words')
+  if (parts[at]?.is !== 'heading') return -1
+  const { level } = parts[at]
+  const [next, ...later] = parts.slice(at + 1).filter(({ is }) => is !== 'words')
+  return level > 1 && next?.is === 'entries' && later.some((part) => part.is === 'heading' && part.level <= level) ? -1 : at
 }
 
 function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
@@ -166,9 +186,10 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   return parts
 }
 
-function linesOf({ lines, is }: MarkdownPart, heading: boolean): readonly ImportedLine[] {
-  const content = is === 'heading' ? lines.map((line) => line.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '')) : lines
-  return itemsOf(content.join('\n')).map(({ text, done }) => {
-    return { text: text.replaceAll(BREAK, '\n'), done, heading }
-  })
+function itemsIn({ lines, is }: MarkdownPart, plain: (text: string) => string, isTitle: boolean): readonly NewItem[] {
+  const content = is === 'heading' ? lines[0]!.replace(HEADING, '').replace(/(?<!\s)\s+#+\s*$/, '') : lines.join('\n')
+  // A list's name keeps its colon.
+  const heading = is !== 'heading' ? null : isTitle ? cleanLine(plain(content)) : readHeading(HEADING_MARK + plain(content))
+  if (heading !== null) return heading === '' ? [] : [headingOf(heading)]
+  return itemsOf(content).map((item) => ({ ...item, text: plain(item.text.replaceAll(BREAK, '\n')) }))
 }

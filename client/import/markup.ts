@@ -64,7 +64,7 @@ export function listsInPage(text: string): readonly ImportedList[] {
   const title = page.querySelector('.title, h1')
   const name = cleanLine((title ?? page.querySelector('title'))?.textContent ?? '')
   title?.remove()
-  const lists = listsInLines(asMarkdown(page.body))
+  const lists = listsInLines(asMarkdown(page.body), { hasTitle: title !== null })
   return lists.length === 1 ? [{ name, lines: lists[0]!.lines }] : lists
 }
 

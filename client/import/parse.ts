@@ -1,6 +1,7 @@
 /** Entry point of the importer: finds the items in a saved copy, another app's export, a table, Markdown or plain lines. */
 import { cleanLine, linesIn } from '../text/clean.ts'
 import { truncateToFit } from '../text/graphemes.ts'
+import { hasHeadings, parseHeading } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
 import { copiesIn, isChat, itemsOf } from '../text/pasted.ts'
 import type { ListCopy } from '../view.ts'
@@ -13,6 +14,7 @@ import { detectFormat, type TextFormat } from './known-format.ts'
 import { hasBoxes, listsInMarkdown } from './markdown.ts'
 import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
 import { listsInRecords } from './records.ts'
+import { headingOf } from './sections.ts'
 import { hasNamedColumns, rowsOf, tableOf, nonEmptyRows, type Table } from './table.ts'
 import { orgToMarkdown, convertTodoTxt } from './task-texts.ts'
 
@@ -24,7 +26,7 @@ export type FileContent =
   | { readonly is: 'table'; readonly table: Table }
   | { readonly is: 'unknown'; readonly format: TextFormat }
 
-type Lists = { readonly is: 'lists'; readonly lists: readonly ImportedList[] }
+type Lists = { readonly is: 'lists'; readonly lists: readonly ImportedList[]; readonly isSavedCopy?: true }
 
 const NAME_MAX = 200
 /** Includes .xlsx, because workbook sheets arrive here as tab-separated text. */
@@ -41,10 +43,17 @@ export function contentOf(file: string, text: string): FileContent {
   const read = readText(file, text)
   if (read.is !== 'lists') return read
   const { lists } = read
-  const headingOf = (name: string): readonly ImportedLine[] =>
-    lists.length === 1 || name === '' ? [] : [{ text: name, done: false, heading: true }]
+  // A saved copy without sections gets none by default.
+  const excluded = read.isSavedCopy === true && !lists.some(({ lines }) => hasHeadings(lines))
+  const withName = ({ name, lines }: ImportedList): readonly ImportedLine[] => {
+    if (lists.length === 1 || name === '') return lines
+    const repeatsName = lines[0]?.excluded === true && lines[0].text === name
+    return [{ ...headingOf(name), excluded }, ...lines.slice(repeatsName ? 1 : 0)]
+  }
+  // Items without a list come first, or they would continue the last section.
+  const ordered = [...lists.filter(({ name }) => name === ''), ...lists.filter(({ name }) => name !== '')]
   const uncertain = lists.some((list) => list.uncertain === true)
-  return { is: 'lines', lines: lists.flatMap(({ name, lines }) => [...headingOf(name), ...lines]), uncertain }
+  return { is: 'lines', lines: ordered.flatMap(withName), uncertain }
 }
 
 /** Parses text for import as new lists. An unnamed list is named after the file. */
@@ -70,12 +79,12 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
 function readText(file: string, raw: string): Lists | Exclude<FileContent, { is: 'lines' }> {
   // Check for saved copies first, because their items may resemble any other format.
   const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
-  if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })) }
+  if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })), isSavedCopy: true }
   const text = convertTodoTxt(file, raw.replace(FENCE, '$1'))
   const format = detectFormat(file, text)
   const page = format === 'HTML' ? rowsInPage(text) : null
   if (format !== null && page === null) {
-    const lists = listsInFormat(format, file, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ heading }) => !heading))
+    const lists = listsInFormat(format, file, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ excluded }) => !excluded))
     return lists.length === 0 ? { is: 'unknown', format } : { is: 'lists', lists }
   }
   const outline = orgToMarkdown(file, text)
@@ -100,18 +109,29 @@ function listsInFormat(format: TextFormat, file: string, text: string): readonly
 
 function listsInLines(raw: string): readonly ImportedList[] {
   const text = withoutDeletedMessages(raw)
-  // The first line is the list's name if only the other lines have checkboxes, or if it ends in a colon and only they have list markers.
   const [first = '', ...others] = linesIn(text)
     .map(cleanLine)
     .filter((line) => line !== '')
+  const lines = asLines(itemsOf(text))
+  const [title, ...rest] = lines
+  if (title === undefined || !isListName(first, others)) return [{ name: '', lines }]
+  return [{ name: parseHeading(first) ?? first.replace(/[:：]$/, ''), lines: [{ ...title, excluded: true }, ...rest] }]
+}
+
+/**
+ * The first line is the list's name if only the other items have checkboxes, or if it ends in a colon and only they have list markers. A
+ * line that looks like the headings below it starts a section instead, unless it is the only top-level Markdown heading.
+ */
+function isListName(first: string, others: readonly string[]): boolean {
+  const isTopLevel = (line: string): boolean => line.startsWith('# ')
+  const items = others.filter((line) => parseHeading(line) === null)
+  if (parseHeading(first) !== null && (items.length < others.length || first.startsWith('##')))
+    return isTopLevel(first) && !others.some(isTopLevel) && others.some((line) => line.startsWith('##'))
   const isItemLine = (line: string): boolean => {
     const mark = readMark(line)
     return mark?.isSure === true && (mark.done !== null || /[:：]$/.test(first))
   }
-  const isNamed = others.length > 0 && readMark(first) === null && others.every(isItemLine)
-  const items = asLines(itemsOf(text))
-  if (!isNamed) return [{ name: '', lines: items }]
-  return [{ name: first.replace(/[:：]$/, ''), lines: items.map((line, at) => ({ ...line, heading: at === 0 })) }]
+  return items.length > 0 && readMark(first) === null && items.every(isItemLine)
 }
 
 /**

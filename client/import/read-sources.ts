@@ -141,4 +141,4 @@ const linesOf = (content: ImportSource['content']): readonly ImportedLine[] =>
   content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)
 
 /** Lines that are left out by default need no room in the list, but the preview still draws them, so they count half. */
-const countItems = (lines: readonly ImportedLine[]): number => lines.reduce((sum, { heading }) => sum + (heading ? 0.5 : 1), 0)
+const countItems = (lines: readonly ImportedLine[]): number => lines.reduce((sum, { excluded }) => sum + (excluded ? 0.5 : 1), 0)

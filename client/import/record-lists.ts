@@ -1,8 +1,10 @@
-/** Turns task records into lists: orders them, puts subtasks below their tasks, and groups them by the list that each one names. */
+/** Turns task records into lists: orders them, puts subtasks below their tasks, and groups them by list and section. */
 import { clean, cleanLine } from '../text/clean.ts'
+import { hasHeadings } from '../text/heading.ts'
 import { fieldsOf, idField, idOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
-import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
+import { groupBySection, headingOf, isSectionName, sectionTitle } from './sections.ts'
+import { asLines, inOrder, type ImportedLine, type ImportedList, type Task } from './types.ts'
 
 /** `folder`: the name of the folder, board or project around the list, or empty. */
 export interface NestedList extends ImportedList {
@@ -22,6 +24,7 @@ export const POSITION = ['position', 'pos', 'childorder', 'itemorder', 'order', 
 export const SUBTASKS = ['subtasks', 'checklistitems', 'checkitems', 'checklist', 'steps', 'children', 'subitems', 'items', 'tasks']
 const PARENT = ['parent', 'parentid', 'parenttaskid', 'parentglobaltaskid']
 const REPEATS = ['repeat', 'recur', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
+const LOOKS_LIKE_ID = /^(?:-?\d+|(?=.*\d)[\w=-]{16,})$/
 
 export const nameOf = (fields: Fields): string => cleanLine(textField(fields, ['title', 'name', 'displayname', 'listname']))
 
@@ -53,9 +56,40 @@ export function byList(
     tasksByList.get(tasksByList.has(list) ? list : '')!.push(task)
   }
   return all.flatMap(({ id, name, folder, isDeleted: isGone }) => {
-    const lines = asLines(tasksByList.get(id) ?? [])
+    const lines = inSections(tasksByList.get(id) ?? [])
     return isGone || lines.length === 0 ? [] : [{ name, folder, lines }]
   })
+}
+
+/** Groups tasks by their sections, unless the export has headings of its own. A subtask stays in its parent's section. */
+function inSections(tasks: readonly Task[]): readonly ImportedLine[] {
+  if (hasHeadings(tasks)) return asLines(tasks)
+  const sections = new Map<string, string>()
+  const entries = tasks.map((item) => {
+    const section = sections.get(item.parent) ?? item.section ?? ''
+    sections.set(item.id, section)
+    return { item, section }
+  })
+  return asLines(groupBySection(entries))
+}
+
+/** The name in a task's category field. An id is not a name, and only an aisle may be a number. `list`: the id of the task's list. */
+function sectionOf(fields: Fields, list: string): string {
+  for (const [key, field] of fields) {
+    if (!isSectionName(key)) continue
+    const value = cleanLine(idField(fields, [key]))
+    const isName = value !== list && (key === 'aisle' || !LOOKS_LIKE_ID.test(value))
+    const name = isName && value !== '' ? sectionTitle('Aisle', value) : nameOf(fieldsOf(field))
+    if (name !== '' && (list === '' || idOf(fieldsOf(field)) !== list)) return name
+  }
+  return ''
+}
+
+/** Joins the lists of a board into one list, with a section for each. Cards that are in no list come first. */
+export function asOneBoard(lists: readonly NestedList[], name: string): NestedList {
+  const cardsOf = ({ lines }: NestedList): readonly ImportedLine[] => lines.filter(({ heading }) => heading !== true)
+  const sections = lists.flatMap((list) => (list.name === '' ? [] : [...asLines([headingOf(list.name)]), ...cardsOf(list)]))
+  return { name, folder: '', lines: [...lists.filter((list) => list.name === '').flatMap(cardsOf), ...sections] }
 }
 
 /** Puts the folder's name before a list's name if a list in another folder has the same name. */
@@ -72,6 +106,7 @@ export function withDistinctNames(lists: readonly NestedList[]): readonly Import
 function tasksOf(fields: Fields, list: string, path: string, parent?: string): readonly Task[] {
   const text = clean(textOf(fields))
   if (text === '' || isDeleted(fields)) return []
+  const isHeading = fields.get('heading') === true || /^(?:heading|section)$/i.test(idField(fields, ['type']))
   const place = idField(fields, POSITION)
   const task: Task = {
     id: (parent === undefined && idOf(fields)) || path,
@@ -80,6 +115,8 @@ function tasksOf(fields: Fields, list: string, path: string, parent?: string): r
     place: place === '' ? null : Number.isNaN(Number(place)) ? place : Number(place),
     text,
     done: doneStateOf(fields).done,
+    section: sectionOf(fields, list),
+    ...(isHeading && headingOf(text)),
     repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
   }
   const steps = SUBTASKS.flatMap((name) => valuesIn(fields.get(name)) ?? [])

@@ -4,8 +4,9 @@
  */
 import { itemsOf } from '../text/pasted.ts'
 import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
-import { byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ExportedList, type NestedList } from './record-lists.ts'
+import { asOneBoard, byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ExportedList, type NestedList } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
+import { isSectionName } from './sections.ts'
 import { asLines, type ImportedList } from './types.ts'
 
 /** A field that holds several records. `label` is its name as written, and `key` its normalized name. */
@@ -163,7 +164,7 @@ function listsInCollection({ key, values, records }: Collection, siblings: reado
   const tasks = loose.filter(isTask).flatMap(({ fields }) => (scope.taken.has(identityOf(fields)) ? [] : [fields]))
   const nested = containers.flatMap(({ lists }) => lists)
   const isMostlySkipped = loose.filter((one) => !isTask(one)).length > containers.length
-  const own = joinToLists([...tasks, ...separateSubtasks(tasks, siblings)], siblings).map((list) =>
+  const own = joinToLists([...withSectionNames(tasks, siblings), ...separateSubtasks(tasks, siblings)], siblings).map((list) =>
     list.name === '' ? { ...list, name: scope.name, folder: scope.folder } : { ...list, folder: list.folder || scope.name },
   )
   return [...(isUncertain(tasks, scope) ? own.map(asUncertain) : own), ...(isMostlySkipped ? nested.map(asUncertain) : nested)]
@@ -210,7 +211,17 @@ function isUncertain(tasks: readonly Fields[], { isGuessed }: Scope): boolean {
   const sources = new Set(present.map((fields) => doneStateOf(fields).source))
   if (sources.has('unclear') || present.filter((fields) => textOf(fields) === '').length * 2 >= present.length) return true
   if ([...sources].some((source) => source !== 'none')) return false
-  return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key)))
+  return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key) && !isSectionName(key)))
+}
+
+/** Gives each task the name of the section that it refers to by id, as Todoist's tasks do. */
+function withSectionNames(tasks: readonly Fields[], siblings: readonly Collection[]): readonly Fields[] {
+  const sections = siblings.find(({ key }) => key === 'sections')?.records.filter(idOf) ?? []
+  const byId = new Map(sections.map((section) => [idOf(section), nameOf(section)]))
+  return tasks.map((task) => {
+    const name = byId.get(idField(task, ['sectionid', 'section']))
+    return name === undefined ? task : new Map([...task, ['section', { name }]])
+  })
 }
 
 /** Groups tasks by the sibling collection whose ids they refer to, or else by the list names that they carry. */
@@ -230,7 +241,9 @@ function joinToLists(tasks: readonly Fields[], siblings: readonly Collection[]):
         folder: folderOf(list),
         isDeleted: isDeleted(list),
       })
-      return byList(records.map(listOf), tasks, (task) => referenceTo(kind, task))
+      const lists = byList(records.map(listOf), tasks, (task) => referenceTo(kind, task))
+      const isTrello = tasks.some((task) => task.has('idlist'))
+      return isTrello && lists.length > 0 ? [asOneBoard(lists, '')] : lists
     }
   }
   return byListName(tasks)

@@ -1,5 +1,6 @@
 /** Finds a table's header row, and tells from a column's name what it holds. */
 import { DONE_VALUE, OPEN_STATE } from '../text/done-words.ts'
+import { isSectionName } from './sections.ts'
 import { isBox, isDoneName, isNumber, type Rows } from './table-cells.ts'
 
 /** How many rows to search for the header, because people and apps write titles and metadata above it. */
@@ -30,10 +31,10 @@ const AMOUNT_COLUMN = anyOf(
   'quantité|qté|unité|prix|montant|coût|poids|数量|個数|単位|単価|価格|値段|金額|الكمية|العدد|الوحدة|السعر|المبلغ',
 )
 const DETAIL_COLUMN = anyOf(
-  'category|section|aisle|type|group|room|shop|store|where|location|brand|who|owner|person|assignee|assigned to|priority|date|due(?: date)?',
-  'deadline|notes?|comments?|remarks?|tags?|link|url|kategorie|laden|geschäft|wer|zuständig|priorität|datum|fällig|notiz(?:en)?',
-  'bemerkung(?:en)?|categoría|tienda|quién|responsable|prioridad|fecha|notas?|catégorie|rayon|magasin|qui|priorité|échéance|remarques?',
-  'カテゴリー?|分類|店|担当者?|優先度|日付|期限|備考|メモ|الفئة|المتجر|المسؤول|الأولوية|التاريخ|ملاحظات',
+  'type|group|room|shop|store|where|location|brand|who|owner|person|assignee|assigned to|priority|date|due(?: date)?',
+  'deadline|notes?|comments?|remarks?|tags?|link|url|laden|geschäft|wer|zuständig|priorität|datum|fällig|notiz(?:en)?',
+  'bemerkung(?:en)?|tienda|quién|responsable|prioridad|fecha|notas?|magasin|qui|priorité|échéance|remarques?',
+  '店|担当者?|優先度|日付|期限|備考|メモ|المتجر|المسؤول|الأولوية|التاريخ|ملاحظات',
 )
 
 /** `name`, `kind` and `description` hold the items only if no `item` column does. `detail`: a category, shop, person, date or note. */
@@ -47,7 +48,7 @@ export function roleOf(header: string): ColumnRole {
   if (ITEM_COLUMN.test(name)) return 'item'
   if (ITEM_KIND.test(name)) return 'kind'
   if (AMOUNT_COLUMN.test(name)) return 'amount'
-  return DETAIL_COLUMN.test(name) ? 'detail' : 'unknown'
+  return DETAIL_COLUMN.test(name) || isSectionName(name) ? 'detail' : 'unknown'
 }
 
 /** Removes a unit or hint in parentheses and closing punctuation, as in "Price (€):". */

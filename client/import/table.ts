@@ -1,14 +1,17 @@
-/** Parses CSV and similar tables, and guesses which column holds the items and which their done state. */
+/** Parses CSV and similar tables, and guesses which columns hold the items, their done state and their sections. */
 import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
 import { DONE_COLUMN } from '../text/done-words.ts'
+import { parseHeading } from '../text/heading.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
+import { groupBySection, headingOf } from './sections.ts'
 import { isBlank, type Rows, type TableColumn } from './table-cells.ts'
 import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findHeader, findNamedHeader, roleOf } from './table-header.ts'
 import { guessItems } from './table-items.ts'
+import { guessSections, sectionsIn } from './table-sections.ts'
 import { guessTicks } from './table-ticks.ts'
 import { hasDoubtfulTotal, isTotalRow, totalsIn } from './table-totals.ts'
-import type { ImportedLine } from './types.ts'
+import { asLines, type ImportedLine } from './types.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
@@ -20,14 +23,17 @@ export interface Table {
   /** Names of the columns that could hold the done state. `likelyBoxes` is the index of the most likely one, or null if there is none. */
   readonly boxes: readonly string[]
   readonly likelyBoxes: number | null
+  /** Names of the columns that could hold the sections, and the index of the most likely one, as for `boxes`. */
+  readonly sections: readonly string[]
+  readonly likelySections: number | null
   /** Whether another choice of columns is about as likely, or the likely columns have values that were not understood. */
   readonly uncertain: boolean
   /** Whether the likely column has a name such as "Item" or "Task". */
   readonly hasItemHeader: boolean
   /** Whether most lines of the likely column are sentences or labels, as on a sheet of instructions. */
   readonly isProse: boolean
-  /** The non-empty lines of a column. `boxes`: an index into `boxes`, or null for no done column. */
-  readonly linesOf: (column: number, boxes?: number | null) => readonly ImportedLine[]
+  /** The non-empty lines of a column. `boxes` and `sections` are indexes into these fields, or null for no such column. */
+  readonly linesOf: (column: number, boxes?: number | null, sections?: number | null) => readonly ImportedLine[]
 }
 
 /** Excel declares the separator in the first line of some files. */
@@ -124,6 +130,7 @@ export function tableOf(rows: Rows): Table | null {
   const shown = others.filter(({ cells }) => cells.length > 0)
   const label = ({ name, index }: TableColumn): string => name || IN_AND_OUT.columnNumber(index + 1)
   const likelyBoxes = ticks.likely === null ? null : ticks.candidates.indexOf(ticks.likely)
+  const sections = guessSections(shown.filter((column) => column !== items.likely))
   const hasItemHeader = ['item', 'kind'].includes(roleOf(items.likely.name))
   const isProse = items.likely.cells.filter((cell) => PROSE.test(cell)).length * 2 >= items.likely.cells.length
   const title = rows.slice(0, Math.max(headerAt, 0))
@@ -133,25 +140,36 @@ export function tableOf(rows: Rows): Table | null {
     likely: shown.indexOf(items.likely),
     boxes: ticks.candidates.map(label),
     likelyBoxes,
+    sections: sections.candidates.map(label),
+    likelySections: sections.likely,
     uncertain: items.uncertain || ticks.uncertain || hasDoubtfulRows || (isProse && !hasItemHeader && ticks.likely === null),
     hasItemHeader,
     isProse,
-    linesOf: (at, from = likelyBoxes) => {
+    linesOf: (at, from = likelyBoxes, groupedBy = sections.likely) => {
       const column = shown[at]!.index
       const done = from === null ? undefined : ticks.candidates[from]
       const totals = totalsIn(below, column)
       const notes = footnotesIn(below, totals)
-      const headings = [...title.map(titleOf), header[column] ?? ''].map((text) => ({ text, done: false, heading: true }))
+      const titles = [...title.map(titleOf), header[column] ?? ''].map((text) => ({ text, done: false, excluded: true }))
       const lines = below.map((row, line): ImportedLine => {
         const text = isBlank(row[column] ?? '') ? '' : row[column]!
-        if (totals.has(line)) return { text, done: false, heading: true, kind: 'total' }
-        if (notes.has(line)) return { text, done: false, heading: true, kind: 'note' }
-        const heading = isHeaderAgain(row)
-        return { text, done: !heading && done?.isTicked(row) === true, heading }
+        if (totals.has(line)) return { text, done: false, excluded: true, kind: 'total' }
+        if (notes.has(line)) return { text, done: false, excluded: true, kind: 'note' }
+        if (isHeaderAgain(row)) return { text, done: false, excluded: true }
+        const heading = sections.likely === null && groupedBy === null && filledCount(row) === 1 ? parseHeading(text) : null
+        return { ...(heading === null ? { text, done: done?.isTicked(row) === true } : headingOf(heading)), excluded: false }
       })
-      return [...headings, ...lines].filter(({ text }) => text !== '')
+      const sectionColumn = groupedBy === null ? undefined : sections.candidates[groupedBy]
+      const isGrouped = sectionColumn !== undefined && sectionColumn.index !== column
+      return [...titles, ...(isGrouped ? inSections(lines, sectionsIn(below, sectionColumn, column)) : lines)].filter(({ text }) => text !== '')
     },
   }
+}
+
+/** Groups the items by `sections`, which has one entry per line. Excluded lines go last. */
+function inSections(lines: readonly ImportedLine[], sections: readonly string[]): readonly ImportedLine[] {
+  const entries = lines.flatMap((item, at) => (item.excluded || item.text === '' ? [] : [{ item, section: sections[at]! }]))
+  return [...asLines(groupBySection(entries)), ...lines.filter(({ excluded }) => excluded)]
 }
 
 /** Whether the rows are a table by their header, although `tableOf` may find no items in them. */

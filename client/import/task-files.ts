@@ -23,7 +23,7 @@ export function mergeTaskFiles<File extends TaskFile>(files: readonly File[]): r
     const [lines, path] = [taskIn(one), one.folder ?? '']
     if (lines === null) return true
     const folder = folders.get(path) ?? { first: one, tasks: [] }
-    folder.tasks.push(...lines.filter(({ heading }) => !heading))
+    folder.tasks.push(...lines.filter(({ excluded }) => !excluded))
     folders.set(path, folder)
     return folder.first === one
   })

@@ -1,9 +1,10 @@
 /** The importer's result types, and the ordering of tasks and their subtasks. */
 import type { NewItem } from '../view.ts'
 
-/** A line that may become an item. `heading`: it is about the items rather than one of them, so it is excluded by default. */
+/** A line that may become an item or a heading. */
 export interface ImportedLine extends NewItem {
-  readonly heading: boolean
+  /** Whether it is left out by default, because it is about the list rather than part of it. */
+  readonly excluded: boolean
   /** What an excluded line is, if it does not name a list, column or table. */
   readonly kind?: 'total' | 'note'
 }
@@ -22,18 +23,23 @@ export interface Task extends NewItem {
   /** Id of the parent task. */
   readonly parent: string
   readonly list: string
+  /** The name of the task's section or category. */
+  readonly section?: string
   /** Sort key among sibling tasks. Null keeps the file's order. */
   readonly place: number | string | null
   readonly repeats: boolean
 }
 
+/** Drops the fields that only the importer needs. */
+export const asItem = ({ text, done, heading }: NewItem): NewItem => ({ text, done, ...(heading && { heading }) })
+
 export function asLines(items: readonly NewItem[]): readonly ImportedLine[] {
-  return items.map(({ text, done }) => ({ text, done, heading: false }))
+  return items.map((item) => ({ ...asItem(item), excluded: false }))
 }
 
 /** The lines that are imported by default. */
 export function itemsAmong(lines: readonly ImportedLine[]): readonly NewItem[] {
-  return lines.flatMap(({ text, done, heading }) => (heading ? [] : [{ text, done }]))
+  return lines.filter(({ excluded }) => !excluded).map(asItem)
 }
 
 /** Sorts tasks depth-first: each task is followed by its subtasks. */

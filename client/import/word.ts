@@ -45,10 +45,18 @@ function collect(element: Element, runs: TextRun[], paragraphs: TextRun[][]): vo
     const readable = [...element.children].find((version) => version.querySelector('t, sym, checkBox') !== null)
     if (readable !== undefined) collect(readable, runs, paragraphs)
   } else {
-    const target = element.localName === 'p' ? [] : runs
+    const target = element.localName === 'p' ? headingMark(element) : runs
     if (target !== runs) paragraphs.push(target)
     for (let child = element.firstElementChild; child !== null; child = child.nextElementSibling) collect(child, target, paragraphs)
   }
+}
+
+/** The Markdown mark for a paragraph in a heading style, or nothing. Word derives a style's id from its name in the user's language. */
+function headingMark(paragraph: Element): TextRun[] {
+  const style = childOf(childOf(paragraph, 'pPr'), 'pStyle')
+  const level = /^(?:heading|berschrift|ttulo|titre)([1-6])$/i.exec(style === undefined ? '' : attributeOf(style, 'val'))?.[1]
+  const text = paragraph.textContent.trim()
+  return level === undefined || text === '' || /[☐☑☒]/.test(text) ? [] : [{ text: `${'#'.repeat(Number(level))} `, isStruck: false }]
 }
 
 /** Null for an element that stands for no text itself. */

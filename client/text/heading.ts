@@ -1,4 +1,5 @@
-/** Recognizes a section heading in a line that is typed, pasted or imported. Stored items are never parsed again. */
+/** Reads and writes section headings as lines of text. Only new input is parsed, never a stored item. */
+import type { NewItem } from '../view.ts'
 import { clean } from './clean.ts'
 import { readMark } from './marks.ts'
 
@@ -29,3 +30,24 @@ function isLabel(text: string): boolean {
   const isShort = text.split(/\s+/).length <= LABEL_MAX.words && text.replaceAll(WIDE, '..').length <= LABEL_MAX.width
   return isShort && /[\p{L}\p{Extended_Pictographic}]/u.test(text) && !NOT_A_LABEL.test(text)
 }
+
+export const hasHeadings = (items: readonly NewItem[]): boolean => items.some(({ heading }) => heading === true)
+
+/** The number of items, without the headings. */
+export const countItems = (items: readonly NewItem[]): number => items.filter(({ heading }) => heading !== true).length
+
+/** What an export writes before a heading. A single hash sign is left for the list's name. */
+export const HEADING_MARK = '## '
+
+/** A heading's text for an export, in quotes if `parseHeading` would change or reject it, as it does with "Note:" and "[x] Milk". */
+export const quoteHeading = (text: string): string => (needsQuotes(text) ? `“${text}”` : text)
+
+/** Like `parseHeading`, but also undoes `quoteHeading`, and accepts an exported heading that has several lines. */
+export function readHeading(line: string): string | null {
+  if (line.startsWith(HEADING_MARK) && line.includes('\n')) return clean(line.slice(HEADING_MARK.length))
+  const text = parseHeading(line)
+  return text !== null && hasAddedQuotes(text) ? text.slice(1, -1) : text
+}
+
+const hasAddedQuotes = (text: string): boolean => /^“.+”$/u.test(text) && needsQuotes(text.slice(1, -1))
+const needsQuotes = (text: string): boolean => !text.includes('\n') && (parseHeading(HEADING_MARK + text) !== text || hasAddedQuotes(text))

@@ -1,10 +1,22 @@
 /** Formats a list for pasting into a chat or email. */
 import type { NewItem } from '../view.ts'
-import { linesIn } from './clean.ts'
-import { asTitle } from './saved-copy.ts'
+import { cleanLine, linesIn } from './clean.ts'
+import { hasHeadings, HEADING_MARK, parseHeading, quoteHeading, readHeading } from './heading.ts'
+import { readMark } from './marks.ts'
+import { asTitle, formatItems, FORMULA } from './saved-copy.ts'
 
-/** The list's name, then one checkbox line per item. */
+/** The list's name, then one checkbox line per item, and a line such as "Dairy:" per heading. */
 export function asMessage(name: string, items: readonly NewItem[]): string {
-  const lines = items.map(({ text, done }) => `${done ? '☑' : '☐'} ${linesIn(text).join('\n   ')}`)
-  return [...(name === '' ? [] : [asTitle(name)]), ...lines].join('\n')
+  const lines = formatItems(items, ({ text, done, heading }) =>
+    heading === true ? asHeading(cleanLine(text)) : `${done ? '☑' : '☐'} ${linesIn(text).join('\n   ')}`,
+  )
+  const title = asTitle(name)
+  const looksLikeSection = hasHeadings(items) && parseHeading(title) !== null
+  return [...(name === '' ? [] : [looksLikeSection ? `“${title}”` : title]), ...lines].join('\n')
+}
+
+/** Uses hash signs where a colon would not be read back as this heading. */
+function asHeading(text: string): string {
+  const isPlain = readHeading(`${text}:`) === text && readMark(`${text}:`) === null && !FORMULA.test(text)
+  return isPlain ? `${text}:` : HEADING_MARK + quoteHeading(text)
 }

@@ -5,6 +5,7 @@
 import type { ListCopy, NewItem } from '../view.ts'
 import { stripChatPrefixes } from './chats.ts'
 import { clean, stripInvisible, linesIn, trimInvisible } from './clean.ts'
+import { hasHeadings, readHeading } from './heading.ts'
 import { readCross, readMark } from './marks.ts'
 import type { Dash, Marked, Numbered } from './marks.ts'
 import { unquoteCells, normalizeAppLines } from './app-quirks.ts'
@@ -13,17 +14,24 @@ import { readCopies, readCopy } from './saved-copy.ts'
 interface PastedLine {
   readonly all: string
   readonly mark: Marked | null
+  readonly isIndented: boolean
 }
 
 /**
- * The items in pasted text, in order. Recognizes Flotilla's own saved copies. If a copy has several lists, their names become items too.
+ * The items and headings in pasted text, in order. Recognizes Flotilla's own saved copies, of one list or several.
  */
 export function itemsOf(text: string): readonly NewItem[] {
   return (
     readCopy(cleanedLines(text)) ??
-    copiesIn(text)?.flatMap(({ name, items }) => [{ text: name, done: false }, ...items]) ??
+    joinCopies(copiesIn(text)) ??
     readList(normalizeAppLines(cleanedLines(unquoteCells(text))).filter((line) => line !== ''))
   )
+}
+
+/** The lists' names become items. If a list has sections they become headings, or the next list would continue its last section. */
+function joinCopies(lists: readonly ListCopy[] | null): readonly NewItem[] | undefined {
+  const heading = lists?.some(({ items }) => hasHeadings(items)) === true
+  return lists?.flatMap(({ name, items }) => [{ text: name, done: false, ...(heading && { heading }) }, ...items])
 }
 
 /** The named lists in a saved copy, or null if the text is not one. */
@@ -48,14 +56,17 @@ const TICKED = /^(.*\S)(?:\s*[✓✔✅☑🗹][\ufe0e\ufe0f]?|\s@done(?:\([^)]*
 
 function readList(texts: readonly string[]): readonly NewItem[] {
   const lines = texts
-    .map((text) => trimInvisible(text))
-    .filter((text) => texts.length === 1 || !RULE.test(text))
-    .map((all): PastedLine => ({ all, mark: readMark(all) }))
+    .map((text) => ({ all: trimInvisible(text), isIndented: text.startsWith('   ') }))
+    .filter(({ all }) => texts.length === 1 || !RULE.test(all))
+    .map((line): PastedLine => ({ ...line, mark: readMark(line.all) }))
   const isMark = markerClassifier(lines)
   const hasDone = lines.some(({ mark }) => mark?.isSure === true && mark.done === true)
-  return lines.flatMap((line) => {
-    const { all, mark } = line
+  // Among checkboxes, an indented line is a further line of an item.
+  const hasBoxes = lines.some(({ mark, isIndented }) => !isIndented && typeof mark?.done === 'boolean')
+  return lines.flatMap(({ all, mark, isIndented }): readonly NewItem[] => {
     const isMarked = mark !== null && isMark(mark)
+    const heading = isMarked || (isIndented && hasBoxes) ? null : readHeading(all)
+    if (heading !== null) return [{ text: heading, done: false, heading: true }]
     const crossed = hasDone && !isMarked ? readCross(all) : null
     const content = clean(isMarked ? mark.text : (crossed ?? (lines.length > 1 ? all.replace(HEADING, '') : all)))
     // A checkbox overrides trailing ticks and strikethrough.

@@ -1,10 +1,11 @@
 /**
- * The plain-text export format, which round-trips through pasting: the name, a blank line, then one "[ ]" or "[x]" line per item. An item's
- * further lines are indented.
+ * The plain-text export format, which round-trips through pasting: the name, a blank line, then one "[ ]" or "[x]" line per item and
+ * one "##" line per heading. Their further lines are indented.
  */
 import type { ListCopy, NewItem } from '../view.ts'
 import { clean, cleanLine, linesIn } from './clean.ts'
 import { characters } from './graphemes.ts'
+import { HEADING_MARK, quoteHeading, readHeading } from './heading.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
@@ -15,9 +16,12 @@ const INDENT = '    '
 const BOX = /^\[([ x])\](?: |$)/
 /** A continuation line that looks like an item. It is escaped with a backslash. */
 const LOOKS_LIKE_BOX = /^(\s*)(\\*\[[ x]\])/
+const EMPTY_ITEM: NewItem = { text: '', done: false }
 
 export function asText(name: string, items: readonly NewItem[]): string {
-  return `${[asTitle(name), '', ...items.map(asLines)].join('\n')}\n`
+  // A heading between two blank lines would be read as the name of another list.
+  const end = items.at(-1)?.heading === true ? [EMPTY_ITEM] : []
+  return `${[asTitle(name), '', ...formatItems([...items, ...end], asLines)].join('\n')}\n`
 }
 
 /** The list's name on one line, quoted if it would be read as an item or a formula. */
@@ -29,39 +33,56 @@ export function asTitle(name: string): string {
 /** Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import. */
 export function asTexts(lists: readonly ListCopy[]): string {
   return lists
-    .map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [{ text: '', done: false }] : items))
+    .map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [EMPTY_ITEM] : items))
     .join('\n')
 }
 
-/** Formats one item, without a trailing line break. */
-export function asLines({ text, done }: NewItem): string {
-  const [first = '', ...more] = linesIn(text)
-  return [`[${done ? 'x' : ' '}] ${first}`, ...more.map((line) => INDENT + line.replace(LOOKS_LIKE_BOX, '$1\\$2'))].join('\n')
+/** Formats each item, and puts a blank line between an item and the next heading. */
+export function formatItems(items: readonly NewItem[], format: (item: NewItem) => string): readonly string[] {
+  return items.map((item, at) => (item.heading === true && at > 0 && items[at - 1]!.heading !== true ? '\n' : '') + format(item))
+}
+
+/** Formats one item or heading, without a trailing line break. */
+export function asLines({ text, done, heading }: NewItem): string {
+  const [first = '', ...more] = linesIn(heading === true ? HEADING_MARK + quoteHeading(text) : `[${done ? 'x' : ' '}] ${text}`)
+  return [first, ...more.map((line) => INDENT + line.replace(LOOKS_LIKE_BOX, '$1\\$2'))].join('\n')
 }
 
 /** Parses one list, with or without its name, from cleaned lines. Null if they are not in the saved-copy format. */
 export function readCopy(lines: readonly string[]): readonly NewItem[] | null {
   const start = lines.findIndex((line) => line !== '')
-  const isNamed = start >= 0 && !BOX.test(lines[start]!) && lines[start + 1] === ''
-  const items: { lines: string[]; done: boolean }[] = []
+  const isNamed = start >= 0 && !BOX.test(lines[start]!) && lines[start + 1] === '' && !isHeadingAt(lines, start)
+  const entries: string[] = []
   let gap = 0
-  for (const line of lines.slice(isNamed ? start + 1 : Math.max(start, 0))) {
-    const box = BOX.exec(line)
+  for (let at = isNamed ? start + 1 : 0; at < lines.length; at++) {
+    const line = lines[at]!
     if (line === '') gap++
-    else if (box !== null) items.push({ lines: [line.slice(box[0].length)], done: box[1] === 'x' })
-    else if (line.startsWith(INDENT) && !BOX.test(line.trimStart())) {
-      items.at(-1)?.lines.push(...Array.from({ length: gap }, () => ''), line.slice(INDENT.length).replace(/^(\s*)\\(\\*\[[ x]\])/, '$1$2'))
-      if (items.length === 0) return null
-    } else return null
+    else if (BOX.test(line) || isHeadingAt(lines, at)) entries.push(line)
+    else if (entries.length > 0 && line.startsWith(INDENT) && !BOX.test(line.trimStart()))
+      entries.push(entries.pop()! + '\n'.repeat(gap + 1) + line.slice(INDENT.length).replace(/^(\s*)\\(\\*\[[ x]\])/, '$1$2'))
+    else return null
     if (line !== '') gap = 0
   }
-  const read = items.map(({ lines, done }) => ({ text: clean(lines.join('\n')), done }))
-  return items.length === 0 ? null : read.filter(({ text }) => text !== '')
+  return entries.some((entry) => BOX.test(entry)) ? entries.map(readEntry).filter(({ text }) => text !== '') : null
+}
+
+function readEntry(entry: string): NewItem {
+  if (!entry.startsWith(HEADING_MARK)) return { text: clean(entry.slice('[ ]'.length)), done: entry.startsWith('[x]') }
+  const text = readHeading(entry)
+  return text === null ? { text: clean(entry), done: false } : { text, done: false, heading: true }
+}
+
+/** A list's name may start with "##" too. Unlike a heading, it stands between blank lines. */
+function isHeadingAt(lines: readonly string[], at: number): boolean {
+  if (!lines[at]!.startsWith(HEADING_MARK)) return false
+  let next = at + 1
+  while (lines[next] === '') next++
+  return Boolean(lines[at - 1]) || next === at + 1 || (lines[next]?.startsWith(INDENT) ?? true)
 }
 
 /** Parses one or more named lists from cleaned lines. Null if they are not in the saved-copy format. */
 export function readCopies(lines: readonly string[]): readonly ListCopy[] | null {
-  const names = lines.flatMap((line, at) => (isName(line) && !lines[at - 1] && !lines[at + 1] ? [at] : []))
+  const names = lines.flatMap((line, at) => (isName(line) && !lines[at - 1] && !lines[at + 1] && !isHeadingAt(lines, at) ? [at] : []))
   if (names.length === 0 || names[0] !== lines.findIndex((line) => line !== '')) return null
   const lists = names.flatMap((at, k) => {
     const items = readCopy(lines.slice(at + 1, names[k + 1]))

@@ -15,7 +15,7 @@ const ITEMS = [
 const read = (name: string, text: string) => {
   const content = contentOf(name, text)
   return content.is === 'lines'
-    ? content.lines.filter(({ heading }) => !heading).map(({ text: content, done }) => ({ text: content, done }))
+    ? content.lines.filter(({ excluded }) => !excluded).map(({ text: content, done }) => ({ text: content, done }))
     : []
 }
 

@@ -108,8 +108,8 @@ describe('text export of several lists', () => {
   test('importing a multi-list export into one list gives all items, with the list names as headings', () => {
     const content = contentOf('Flotilla.txt', asTexts(lists))
     const lines = content.is === 'lines' ? content.lines : []
-    expect(lines.filter(({ heading }) => heading).map(({ text }) => text)).toEqual(lists.map(({ name }) => name))
-    expect(lines.filter(({ heading }) => !heading)).toHaveLength(5)
+    expect(lines.filter(({ excluded }) => excluded).map(({ text }) => text)).toEqual(lists.map(({ name }) => name))
+    expect(lines.filter(({ excluded }) => !excluded)).toHaveLength(5)
   })
 
   test('parses a multi-list export with 5,000 items per list', () => {

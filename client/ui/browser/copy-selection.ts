@@ -1,7 +1,7 @@
 /** Copies selected rows as plain lines, without button labels or blank lines. Done items get checkboxes, as in a saved copy. */
-import type { Item } from '../../view.ts'
+import type { Item, NewItem } from '../../view.ts'
 import { itemsOf } from '../../text/pasted.ts'
-import { asLines, FORMULA } from '../../text/saved-copy.ts'
+import { asLines, formatItems, FORMULA } from '../../text/saved-copy.ts'
 
 /** Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. */
 export function copySelection(visible: () => readonly Item[]): (list: HTMLElement) => () => void {
@@ -50,13 +50,12 @@ function selectedIn(range: Range, row: HTMLElement): string {
 }
 
 /** Adds checkboxes only if an item is done, or if the plain text would be misread when pasted here or into a spreadsheet. */
-function linesOf(items: readonly Item[]): string {
-  const plain = items.map(({ text }) => text).join('\n')
+export function linesOf(items: readonly NewItem[]): string {
+  const plain = formatItems(items, (item) => (item.heading === true ? asLines(item) : item.text)).join('\n')
   const read = itemsOf(plain)
-  const roundTrips =
-    read.length === items.length &&
-    items.every(({ text, done }, at) => !done && !FORMULA.test(text) && read[at]!.text === text && !read[at]!.done)
-  return roundTrips ? plain : items.map(asLines).join('\n')
+  const isSame = ({ text, done, heading }: NewItem, at: number): boolean =>
+    !done && read[at]!.text === text && !read[at]!.done && read[at]!.heading === heading && (heading === true || !FORMULA.test(text))
+  return read.length === items.length && items.every(isSame) ? plain : formatItems(items, asLines).join('\n')
 }
 
 function asHtml(text: string): string {

@@ -3,6 +3,7 @@
  */
 import type { NewItem } from '../../view.ts'
 import { clean, cleanLine } from '../../text/clean.ts'
+import { parseHeading } from '../../text/heading.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { tickedIn } from '../../text/ticked.ts'
 
@@ -43,14 +44,15 @@ export function pasteAsLine(event: ClipboardEvent & { readonly currentTarget: HT
 
 /** Decides whether a paste becomes inline text or items. Has no side effects. */
 export function pastedInto({ before, after }: CaretSides, text: string, ticked: ReadonlySet<string> = new Set()): Pasted {
-  const items = itemsOf(text).map((item) => (ticked.has(item.text) ? { ...item, done: true } : item))
+  const items = itemsOf(text).map((item) => (item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item))
   const [first] = items
   if (first === undefined) return { words: '' }
   const isAll = before.trim() === '' && after.trim() === ''
   const isOneLine = items.length === 1 && !first.text.includes('\n')
-  // A done line pasted into an empty field becomes an item, because inline text would lose its tick.
-  if (isOneLine && !(isAll && first.done))
-    return { words: withSpacing({ before, after }, text, before.trim() === '' ? first.text : clean(text)) }
+  // A marked line pasted into an empty field becomes an item if inline text would lose its tick, or turn "[ ] Note:" into a heading.
+  const needsMark = first.done || (first.heading !== true && parseHeading(first.text) !== null)
+  if (isOneLine && !(isAll && needsMark))
+    return { words: withSpacing({ before, after }, text, before.trim() === '' && first.heading !== true ? first.text : clean(text)) }
   return { items: mergeAtCaret({ before, after }, text, items) }
 }
 
@@ -61,16 +63,16 @@ function withSpacing({ before, after }: CaretSides, text: string, content: strin
   return `${leading}${content}${isBetween ? ' ' : ''}`
 }
 
-/** Joins the first item to the text before the caret, and the last to the text after it, unless a line break separates them. */
+/** Joins the first item to the text before the caret, and the last to the text after it, unless a line break separates them. Headings are never joined. */
 function mergeAtCaret({ before, after }: CaretSides, text: string, items: readonly NewItem[]): readonly NewItem[] {
   const all = [...items]
   const toItem = (content: string): NewItem => ({ text: clean(content), done: false })
   if (before.trim() !== '') {
-    if (/^[^\S\r\n]*[\r\n]/.test(text)) all.unshift(toItem(before))
+    if (all[0]!.heading === true || /^[^\S\r\n]*[\r\n]/.test(text)) all.unshift(toItem(before))
     else all[0] = toItem(`${before}${/^\s/.test(text) ? ' ' : ''}${all[0]!.text}`)
   }
   if (after.trim() !== '') {
-    if (/[\r\n]\s*$/.test(text)) all.push(toItem(after))
+    if (all.at(-1)!.heading === true || /[\r\n]\s*$/.test(text)) all.push(toItem(after))
     else all[all.length - 1] = toItem(`${all.at(-1)!.text}${/\s$/.test(text) ? ' ' : ''}${after}`)
   }
   return all

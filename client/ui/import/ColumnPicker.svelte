@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Lets the user correct which columns of a table hold the items and their ticks. */
+  /** Lets the user correct which columns of a table hold the items, their ticks and their sections. */
   import Choice from '../components/Choice.svelte'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
   import type { ColumnChoice } from './column-choice.svelte.ts'
@@ -17,6 +17,10 @@
   function chooseDone(value: string): void {
     choice.done = value === NONE ? null : Number(value)
   }
+
+  function chooseSections(value: string): void {
+    choice.sections = value === NONE ? null : Number(value)
+  }
 </script>
 
 {#if table.columns.length > 1}
@@ -32,6 +36,16 @@
       label={IMPORT_EXPORT.ticksAreIn}
       options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...optionsOf(table.boxes)]}
       bind:value={() => String(choice.done ?? NONE), chooseDone}
+    />
+  </div>
+{/if}
+{#if table.sections.length > 0}
+  <div>
+    <span>{IMPORT_EXPORT.sectionsAreIn}</span>
+    <Choice
+      label={IMPORT_EXPORT.sectionsAreIn}
+      options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...optionsOf(table.sections)]}
+      bind:value={() => String(choice.sections ?? NONE), chooseSections}
     />
   </div>
 {/if}

@@ -7,13 +7,13 @@
   import type { ImportProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
-  import { Duplicates } from '../list/duplicates.ts'
+  import { Duplicates, type LineOutcome } from '../list/duplicates.ts'
   import { GENERAL } from '../messages/general.ts'
   import { addItemsLabel, IMPORT_EXPORT, lineCountText, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { linesOfLists, listsInFiles } from '../../import/found-lists.ts'
-  import type { ImportedLine } from '../../import/types.ts'
-  import type { NewItem } from '../../view.ts'
+  import { asItem, type ImportedLine } from '../../import/types.ts'
+  import { countItems } from '../../text/heading.ts'
   import { ColumnChoice } from './column-choice.svelte.ts'
   import ColumnPicker from './ColumnPicker.svelte'
   import PreviewLine from './PreviewLine.svelte'
@@ -40,7 +40,7 @@
       return {
         ...line,
         why,
-        outcome: existing.outcomeOf(line),
+        outcome: outcomeOf(line),
         isTaken: line.text.length <= TEXT_MAX && (why === null) !== toggled.has(at),
       }
     }),
@@ -52,10 +52,15 @@
     return new Set()
   }
 
+  /** A heading that the list has already is not skipped, because it says where its items go. */
+  function outcomeOf(line: ImportedLine): LineOutcome {
+    return line.heading ? 'add' : existing.outcomeOf(line)
+  }
+
   function exclusionReason(line: ImportedLine): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
-    if (line.heading) return IMPORT_EXPORT[line.kind ?? 'heading']
-    return existing.outcomeOf(line) === 'skip' ? GENERAL.onTheListAlready : null
+    if (line.excluded) return IMPORT_EXPORT[line.kind ?? 'heading']
+    return outcomeOf(line) === 'skip' ? GENERAL.onTheListAlready : null
   }
 
   function toggle(at: number): void {
@@ -68,8 +73,7 @@
   if (what !== null) void sources.load(what)
 
   function add(): void {
-    const asItem = ({ text, done }: NewItem): NewItem => ({ text, done })
-    const skipped = lines.filter(({ isTaken, heading, outcome }) => !isTaken && !heading && outcome === 'skip')
+    const skipped = lines.filter(({ isTaken, excluded, outcome }) => !isTaken && !excluded && outcome === 'skip')
     onadd(taken.map(asItem), skipped.map(asItem))
   }
 </script>
@@ -82,7 +86,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: keyboard users must be able to scroll the preview. -->
     <ul class="preview" aria-label={IMPORT_EXPORT.preview} tabindex="0">
       {#each lines as line, at (at)}
-        <PreviewLine text={line.text} done={line.done} isTaken={line.isTaken}>
+        <PreviewLine text={line.text} done={line.done} heading={line.heading} isTaken={line.isTaken}>
           {#if line.isTaken}
             {#if line.outcome === 'untick'}<small class="note">{GENERAL.willBeUnticked}</small>{/if}
             <button type="button" class="button small square" aria-label={IMPORT_EXPORT.leaveOut(line.text)} onclick={() => toggle(at)}
@@ -104,7 +108,7 @@
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}
-      >{addItemsLabel(taken.length)}</button
+      >{addItemsLabel(countItems(taken))}</button
     >
   </div>
 </Sheet>

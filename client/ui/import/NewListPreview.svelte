@@ -2,6 +2,7 @@
   /** One list in the preview of new lists: its name, its items with their ticks, and a button that leaves it out. */
   import Icon from '../components/Icon.svelte'
   import UserText from '../components/UserText.svelte'
+  import { countItems } from '../../text/heading.ts'
   import type { NewItem } from '../../view.ts'
   import { count } from '../messages/general.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
@@ -33,7 +34,7 @@
 
 {#snippet lines(shown: readonly NewItem[])}
   <ul aria-label={list.name}>
-    {#each shown as { text, done }, at (at)}<PreviewLine {text} {done} />{/each}
+    {#each shown as { text, done, heading }, at (at)}<PreviewLine {text} {done} {heading} />{/each}
   </ul>
 {/snippet}
 
@@ -45,7 +46,7 @@
     {:else if isLeft && list.isNotes}
       <span>{IMPORT_EXPORT.note}</span>
     {:else}
-      <span>{count(items.length, 'item')}</span>
+      <span>{count(countItems(items), 'item')}</span>
       {#if doneCount > 0}<span>{ALL_DONE.count(doneCount)}</span>{/if}
     {/if}
     {#if isLeft || why === null}
@@ -66,7 +67,7 @@
       {@render lines(items.slice(0, shownMax))}
       {#if items.length > shownMax}
         <details bind:open={isExpanded}>
-          <summary>{IMPORT_EXPORT.more(items.length - shownMax)}</summary>
+          <summary>{IMPORT_EXPORT.more(countItems(items.slice(shownMax)) || items.length - shownMax)}</summary>
           {#if isExpanded}{@render lines(items.slice(shownMax))}{/if}
         </details>
       {/if}

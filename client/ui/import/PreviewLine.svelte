@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One item of an import preview, with its tick. */
+  /** One line of an import preview: an item with its tick, or a heading. */
   import type { Snippet } from 'svelte'
   import Icon from '../components/Icon.svelte'
   import { GENERAL } from '../messages/general.ts'
@@ -7,17 +7,22 @@
   interface Props {
     text: string
     done: boolean
+    heading?: true | undefined
     /** False if the line is left out. */
     isTaken?: boolean
     /** Remarks and buttons after the text. */
     children?: Snippet
   }
-  let { text, done, isTaken = true, children }: Props = $props()
+  let { text, done, heading, isTaken = true, children }: Props = $props()
 </script>
 
 <li class:done class:out={!isTaken}>
-  <i role="img" aria-label={done ? GENERAL.done : GENERAL.notDone} aria-hidden={!isTaken && !done}><Icon name="check" size={14} /></i>
-  <span dir="auto" translate="no">{text}</span>
+  {#if heading && isTaken}
+    <span class="heading" role="heading" aria-level="3" dir="auto" translate="no">{text}</span>
+  {:else}
+    <i role="img" aria-label={done ? GENERAL.done : GENERAL.notDone} aria-hidden={!isTaken && !done}><Icon name="check" size={14} /></i>
+    <span dir="auto" translate="no">{text}</span>
+  {/if}
   {@render children?.()}
 </li>
 
@@ -41,6 +46,9 @@
     min-width: 0;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
+  }
+  .heading {
+    font-weight: 600;
   }
   i {
     display: grid;
