@@ -6,7 +6,6 @@ import { itemsOf } from '../text/pasted.ts'
 import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
 import { asOneBoard, byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ExportedList, type NestedList } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
-import { isSectionName } from './sections.ts'
 import { asLines, type ImportedList } from './types.ts'
 
 /** A field that holds several records. `label` is its name as written, and `key` its normalized name. */
@@ -211,7 +210,7 @@ function isUncertain(tasks: readonly Fields[], { isGuessed }: Scope): boolean {
   const sources = new Set(present.map((fields) => doneStateOf(fields).source))
   if (sources.has('unclear') || present.filter((fields) => textOf(fields) === '').length * 2 >= present.length) return true
   if ([...sources].some((source) => source !== 'none')) return false
-  return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key) && !isSectionName(key)))
+  return isGuessed || present.some((fields) => [...fields.keys()].some((key) => !PLAIN_FIELD.test(key)))
 }
 
 /** Gives each task the name of the section that it refers to by id, as Todoist's tasks do. */

@@ -2,7 +2,7 @@
 import type { Result, SaveError } from '../../shared/host/ports.ts'
 import { storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
-import { LEVELS } from '../../shared/limits.ts'
+import { LEVELS, SECTION_LEVEL } from '../../shared/limits.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
 import { createListNode } from '../../shared/list-client/create-list.ts'
@@ -13,6 +13,7 @@ import { bytesOf } from './encode-command.ts'
 interface FirstItem {
   readonly text: string
   readonly done: boolean
+  readonly heading?: true
 }
 
 /** Returns the new list's secret, only after the list is durable. A guest has no storage, so it cannot create a list. */
@@ -27,24 +28,27 @@ export async function createList(
   const secret = (isPractice ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16)))
   const { room } = keysOf(secret)
   const session = randomId()
+  const itemCount = items.filter(({ heading }) => heading !== true).length
+  // Only a list with headings is closed to older builds (C32).
+  const level = itemCount < items.length ? SECTION_LEVEL : LEVELS.min
   const created = await storeFirstNode({ ...browser, room }, { cluster: randomId() }, (identity) =>
-    createListNode(disk, identity, name, session, commandsFor(items, session)),
+    createListNode(disk, identity, name, session, commandsFor(items, session, level), level),
   )
   if (created?.ok !== true) return created ?? { ok: false, error: { type: 'guest' } }
   const now = clock.wall()
-  await registry.putList({ room, secret, name, visitedAt: now, items: items.length, pending: 0, agreedAt: now, onlyHere: true })
+  await registry.putList({ room, secret, name, visitedAt: now, items: itemCount, pending: 0, agreedAt: now, onlyHere: true })
   remembered.set(room, created.value)
   return { ok: true, value: secret }
 }
 
 /** The commands that add a new list's items. Their sequence numbers start at 2, after the command that names the list. */
-function commandsFor(items: readonly FirstItem[], session: string): readonly Uint8Array[] {
+function commandsFor(items: readonly FirstItem[], session: string, level: number): readonly Uint8Array[] {
   const commands: Command[] = []
   let after: ItemId | null = null
-  for (const { text, done } of items) {
-    commands.push({ type: 'add', after, text })
+  for (const { text, done, heading } of items) {
+    commands.push({ type: 'add', after, text, ...(heading && { heading }) })
     after = commandId(session, commands.length + 1)
-    if (done) commands.push({ type: 'check', id: after, done })
+    if (done && heading !== true) commands.push({ type: 'check', id: after, done })
   }
-  return commands.map((command) => bytesOf(command, LEVELS.min))
+  return commands.map((command) => bytesOf(command, level))
 }

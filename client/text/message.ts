@@ -1,7 +1,7 @@
 /** Formats a list for pasting into a chat or email. */
 import type { NewItem } from '../view.ts'
 import { cleanLine, linesIn } from './clean.ts'
-import { hasHeadings, HEADING_MARK, parseHeading, quoteHeading, readHeading } from './heading.ts'
+import { countItems, hasHeadings, HEADING_MARK, parseHeading, quoteHeading, readHeading } from './heading.ts'
 import { readMark } from './marks.ts'
 import { asTitle, formatItems, FORMULA } from './saved-copy.ts'
 
@@ -10,9 +10,11 @@ export function asMessage(name: string, items: readonly NewItem[]): string {
   const lines = formatItems(items, ({ text, done, heading }) =>
     heading === true ? asHeading(cleanLine(text)) : `${done ? '☑' : '☐'} ${linesIn(text).join('\n   ')}`,
   )
+  // Without any checkbox, the name would be read as an item.
+  const end = items.length > 0 && countItems(items) === 0 ? ['☐'] : []
   const title = asTitle(name)
   const looksLikeSection = hasHeadings(items) && parseHeading(title) !== null
-  return [...(name === '' ? [] : [looksLikeSection ? `“${title}”` : title]), ...lines].join('\n')
+  return [...(name === '' ? [] : [looksLikeSection ? `“${title}”` : title]), ...lines, ...end].join('\n')
 }
 
 /** Uses hash signs where a colon would not be read back as this heading. */

@@ -8,7 +8,7 @@ import { packCommand } from '../wire/commands.ts'
 
 /**
  * Creates a single-node cluster, durable in one record before its link is shown (K4). Only "New list" and import call this. `more` are
- * further commands of the session, after the first one, which names the list.
+ * further commands of the session, after the first one, which names the list. `level` is the feature level that they need.
  */
 export function createListNode(
   disk: Disk,
@@ -16,6 +16,7 @@ export function createListNode(
   name: string,
   session: string,
   more: readonly Uint8Array[] = [],
+  level: number = LEVELS.min,
 ): Promise<Result<OpenedNode, SaveError>> {
   const founder: Member = { node: identity.node, machine: identity.machine, levels: LEVELS, votes: true }
   const commands = [packCommand({ type: 'rename', name }), ...more].map((bytes, before): Body => {
@@ -23,7 +24,7 @@ export function createListNode(
   })
   const bodies: readonly Body[] = [
     { type: 'configuration', configuration: { voters: [founder], learners: [] } },
-    { type: 'level', level: LEVELS.min },
+    { type: 'level', level },
     ...commands,
   ]
   const entries = bodies.map((body, offset): Entry => ({ index: offset + 1, term: 1, time: identity.at, body }))

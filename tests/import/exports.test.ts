@@ -44,7 +44,7 @@ describe('JSON exports', () => {
       ],
     })
     expect(asNewLists(text, 'Tasks.json')).toEqual(['Garden: ✓Hedge | Left side | Rake', 'Shopping: Seeds'])
-    expect(preview(text, 'Tasks.json')).toBe('(Garden) | ✓Hedge | Left side | Rake | (Shopping) | Seeds')
+    expect(preview(text, 'Tasks.json')).toBe('§Garden | ✓Hedge | Left side | Rake | §Shopping | Seeds')
   })
 
   test('imports Microsoft To Do lists with their checklist steps', () => {
@@ -63,7 +63,7 @@ describe('JSON exports', () => {
     expect(preview(json({ value: [{ id: 'x', title: 'Mail', status: 'completed' }] }), 'tasks.json')).toBe('✓Mail')
   })
 
-  test('imports a Trello board without its archived cards and lists', () => {
+  test('imports a Trello board as one list with sections, without its archived cards and lists', () => {
     const text = json({
       id: 'b',
       name: 'Move',
@@ -83,7 +83,7 @@ describe('JSON exports', () => {
       ],
       checklists: [{ id: 'k', idCard: 'c1', name: 'Checklist', checkItems: [{ id: 'i', name: 'Small ones', state: 'complete', pos: 1 }] }],
     })
-    expect(asNewLists(text, 'move.json')).toEqual(['To do: Boxes | ✓Small ones | Van', 'Done: ✓Lease'])
+    expect(asNewLists(text, 'move.json')).toEqual(['Move: §To do | Boxes | ✓Small ones | Van | §Done | ✓Lease'])
   })
 
   test('imports both the old and the new Wunderlist format', () => {
@@ -122,7 +122,7 @@ describe('JSON exports', () => {
         },
       },
     ]
-    expect(asNewLists(json(things), 'things.json')).toEqual(['Party: ✓Cake | Drinks | Tea'])
+    expect(asNewLists(json(things), 'things.json')).toEqual(['Party: ✓Cake | §Drinks | Tea'])
     const telegram = {
       name: 'Robin',
       messages: [
@@ -164,13 +164,13 @@ describe('JSON exports', () => {
 })
 
 describe('CSV exports', () => {
-  test('skips settings and comment rows in a Todoist CSV, and imports sections as items', () => {
+  test('skips settings and comment rows in a Todoist CSV, and keeps its sections', () => {
     const text =
       '\ufeffTYPE,CONTENT,DESCRIPTION,PRIORITY,INDENT,AUTHOR,RESPONSIBLE,DATE,DATE_LANG,TIMEZONE\r\nmeta,view_style=list,,,,,,,,\r\n' +
       'task,Tent,the big one,4,1,Robin (1),,,en,Europe/Oslo\r\nnote,It is in the cellar,,,,Robin (1),,,,\r\n,,,,,,,,,\r\n' +
       'section,Food,,,,,,,,\r\ntask,* Dry things,,4,1,Robin (1),,every day,en,\r\ntask,"Rice, 2 kg",,1,2,Robin (1),,,en,\r\n'
-    expect(preview(text, 'Trip [2203306141].csv')).toBe('Tent | Food | Dry things | Rice, 2 kg')
-    expect(asNewLists(text, 'Trip [2203306141].csv')).toEqual(['Trip: Tent | Food | Dry things | Rice, 2 kg'])
+    expect(preview(text, 'Trip [2203306141].csv')).toBe('Tent | §Food | Dry things | Rice, 2 kg')
+    expect(asNewLists(text, 'Trip [2203306141].csv')).toEqual(['Trip: Tent | §Food | Dry things | Rice, 2 kg'])
   })
 
   test('strips labels and formatting from a Todoist CSV, with any separator or file name', () => {
@@ -207,7 +207,7 @@ describe('CSV exports', () => {
   test('groups Trello cards and reminders in a CSV by list name, skipping archived cards', () => {
     const cards =
       'Card ID,Card Name,Card URL,List ID,List Name,Archived,Due Complete\nc1,Boxes,https://x,l1,To do,false,\nc2,Van,https://y,l1,To do,true,\n'
-    expect(asNewLists(cards, 'board.csv')).toEqual(['To do: Boxes'])
+    expect(asNewLists(cards, 'board.csv')).toEqual(['board: §To do | Boxes'])
     const reminders = 'Title,List,Completed,Due Date\nMilk,Shop,Yes,\nPost,Errands,No,2026-10-01\nEggs,Shop,No,\n'
     expect(asNewLists(reminders, 'Reminders.csv')).toEqual(['Shop: ✓Milk | Eggs', 'Errands: Post'])
     expect(asNewLists(cards.replace('false', 'TRUE'), 'board.csv')).toEqual([])

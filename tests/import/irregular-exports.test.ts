@@ -31,7 +31,7 @@ describe('irregular JSON exports', () => {
       ],
       checklists: [checklist('a', 2, 'Gear'), checklist('a', 1, 'Food'), checklist('b', 1, 'Gone')],
     }
-    expect(asNewLists(json(board), 'a.json')).toEqual(['To do: Pack | Food 1 | Food 2 | Gear 1 | Gear 2'])
+    expect(asNewLists(json(board), 'a.json')).toEqual(['a: §To do | Pack | Food 1 | Food 2 | Gear 1 | Gear 2'])
   })
 
   test('groups JSON reminders into lists by their list name', () => {

@@ -3,12 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { listsInRows } from '../../client/import/exported-rows.ts'
 import { listsInRecords } from '../../client/import/records.ts'
 import type { ImportedList } from '../../client/import/types.ts'
+import { show } from './preview.ts'
 
 /** Each list as "name: items". A question mark before the name marks an uncertain list. */
 const shown = (lists: readonly ImportedList[]): readonly string[] =>
   lists.map(
     ({ name, lines, uncertain }) =>
-      `${uncertain === true ? '?' : ''}${name}: ${lines.map(({ text, done }) => (done ? `✓${text}` : text)).join(' | ')}`,
+      `${uncertain === true ? '?' : ''}${name}: ${lines.map(show).join(' | ')}`,
   )
 const read = (value: unknown): readonly string[] => shown(listsInRecords(JSON.stringify(value)))
 
@@ -348,7 +349,7 @@ test.each<[string, unknown, readonly string[]]>([
       items: [{ name: 'Rye', category: 'Bread' }],
       recipes: [{ name: 'Soup', items: [{ name: 'Leek' }] }],
     },
-    ['?Flat: Rye', '?Soup: Leek'],
+    ['?Flat: §Bread | Rye', '?Soup: Leek'],
   ],
   [
     'Home Assistant',

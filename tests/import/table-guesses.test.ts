@@ -24,7 +24,7 @@ describe('the item column', () => {
   test.each([
     ['a nearly empty Title beside a full Description', 'Title,Description\n,Milk\nNote,Eggs\n,Rye\n', '(Description) | Milk | Eggs | Rye'],
     ['line numbers under "Item"', 'Item,Description,Qty\n1,Bolt,4\n2,Nut,8\n', '(Description) | Bolt | Nut'],
-    ['a category before an unknown name', 'Category,Stuff,Qty\nDairy,Milk,1\nBakery,Rye,2\n', '(Stuff) | Milk | Rye'],
+    ['a category before an unknown name', 'Category,Stuff,Qty\nDairy,Milk,1\nBakery,Rye,2\n', '(Stuff) | §Dairy | Milk | §Bakery | Rye'],
     ['a repeating first column and no header', 'Dairy,Milk\nDairy,Cheese\nDairy,Butter\n', 'Milk | Cheese | Butter'],
     ['a material before the item', 'Material,Item\nNylon,Kite\nHemp,Rope\n', '(Item) | Kite | Rope'],
     ['an empty Description after an unknown name', 'Wish,Description,Done\nKite,,x\n', '(Wish) | ✓Kite'],

@@ -15,7 +15,7 @@ describe('text and Markdown import', () => {
   })
 
   test('reads setext headings, strikethrough, inline HTML and tables in Markdown', () => {
-    expect(asNewLists('Trip\n====\n\n* Kite\n\nFood\n----\n* Rye\n', 'a.md')).toEqual(['Trip: Kite | Food | Rye'])
+    expect(asNewLists('Trip\n====\n\n* Kite\n\nFood\n----\n* Rye\n', 'a.md')).toEqual(['Trip: Kite | §Food | Rye'])
     expect(preview('- [ ] ~~Kite~~\n- <u>Oats</u> &amp; rye<br>two\n', 'a.md')).toBe('Kite | Oats & rye\ntwo')
     expect(preview('# Trip\n\n| Item | Done |\n|------|:----:|\n| Kite | x |\n| Rope | |\n', 'a.md')).toBe('(Trip) | (Item) | ✓Kite | Rope')
   })

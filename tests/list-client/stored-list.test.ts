@@ -4,7 +4,7 @@ import { randomId } from '../../shared/adapters/random-id.ts'
 import { createList } from '../../client/tab/create-list.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { storedList } from '../../shared/list-client/stored-list.ts'
-import { REPLICA } from '../../shared/limits.ts'
+import { LEVELS, REPLICA, SECTION_LEVEL } from '../../shared/limits.ts'
 import { sessionOf } from '../../shared/list/commands.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -113,6 +113,25 @@ test('K9: the stored list has an edit once if its session has expired and it is 
   await outbox.put(ROOM, session, seq + 1, packCommand(add('tea')))
   const copy = await storedList(options('c'), ROOM)
   expect(copy?.items.map(({ text }) => text).toSorted()).toEqual(['milk', 'salt', 'tea'])
+})
+
+test.each([
+  ['with', true, SECTION_LEVEL, 1],
+  ['without', undefined, LEVELS.min, 2],
+] as const)('a list created %s a heading starts at the level that it needs, and counts only items', async (_, heading, level, count) => {
+  const machine = new Machine()
+  const items = [
+    { text: 'Dairy', done: false, ...(heading && { heading }) },
+    { text: 'Milk', done: true },
+  ]
+  const browser = { ...machine.options('t'), randomId, remembered: { get: () => null, set: () => {} } }
+  await createList(browser, 'Shop', false, items)
+  const [record] = await machine.registry.lists()
+  expect(record!.items).toBe(count)
+  const stored = (await storedList(browser, record!.room))!
+  expect(stored.items.map(({ text, done, heading }) => ({ text, done, heading }))).toEqual(items)
+  const client = await ListClient.open({ ...browser, room: record!.room }, () => {})
+  expect(client.replica.level).toBe(level)
 })
 
 test('K4: a list created with 5,000 items stores them in order with their ticks, and accepts further edits', async () => {

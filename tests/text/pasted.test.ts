@@ -220,7 +220,7 @@ describe('parsing a pasted list', () => {
     ['☐', '☐'],
     ['-', '-'],
     ['Milk ✅', 'Milk ✅'],
-    ['# Milk', '# Milk'],
+    ['#Milk', '#Milk'],
     ['★ Milk', '★ Milk'],
     ['[ ] Milk ✅', 'Milk ✅'],
   ])('strips a marker from a single pasted line only if it is unambiguous: %j', (line, item) => {

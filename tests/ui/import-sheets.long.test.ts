@@ -7,13 +7,14 @@ import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 
-/** The lines of the import preview: done lines start with ✓, and lines that are left out are in parentheses. */
+/** The lines of the import preview: done lines start with ✓, headings with §, and lines that are left out are in parentheses. */
 const preview = async (page: Page): Promise<readonly string[]> => {
   const rows = page.getByRole('dialog', { name: 'Import' }).getByRole('list', { name: 'Preview' }).getByRole('listitem')
   await rows.first().waitFor()
   return rows.evaluateAll((all) =>
     all.map((row) => {
       const text = row.querySelector('span')!.textContent
+      if (row.querySelector('[role=heading]') !== null) return `§${text}`
       return row.classList.contains('out') ? `(${text})` : `${row.classList.contains('done') ? '✓' : ''}${text}`
     }),
   )
@@ -104,6 +105,33 @@ test('items are imported from a zip archive and from Word documents', async () =
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
+})
+
+test('headings in a web page and in a Word document become sections', async () => {
+  const page = await openPage('state=list')
+  const body = '<w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t>Toys</w:t></w:r></w:p><w:p><w:r><w:t>Kite</w:t></w:r></w:p>'
+  const parts = { '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>` }
+  const word = Array.from(zipSync(Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, strToU8(text)]))))
+  for (const files of [{ 'a.html': '<h1>Trip</h1><h2>Toys</h2><ul><li>Kite</li></ul>' }, { 'a.docx': word }]) {
+    await dropOrPasteAll(page, 'drop', '', files)
+    expect(await preview(page)).toEqual(['§Toys', 'Kite'])
+    await page.keyboard.press('Escape')
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
+  }
+})
+
+test('a category column becomes sections, which can be turned off and are not counted as items', async () => {
+  const page = await openPage('state=list')
+  await dropOrPaste(page, 'drop', 'Item,Category\nKite,Toys\nRye,Food\nBall,Toys', 'a.csv')
+  const grouped = ['(Item)', '§Toys', 'Kite', 'Ball', '§Food', 'Rye']
+  expect(await preview(page)).toEqual(grouped)
+  const column = page.getByRole('radiogroup', { name: 'Section column' })
+  await column.getByRole('radio', { name: 'No column' }).check({ force: true })
+  expect(await preview(page)).toEqual(['(Item)', 'Kite', 'Rye', 'Ball'])
+  await page.keyboard.press('ArrowRight')
+  expect(await preview(page)).toEqual(grouped)
+  await page.getByRole('button', { name: 'Add 3 items' }).click()
+  await page.getByRole('heading', { name: 'Toys' }).waitFor()
 })
 
 test('copied HTML keeps its done marks when pasted on the page or into the import sheet', async () => {

@@ -6,6 +6,7 @@ import { copyText, narrow } from '../browser/clipboard-and-files.ts'
 import { languageEntry, themeEntry } from './setting-entries.ts'
 import { settings } from '../settings.svelte.ts'
 import { language } from '../../i18n/language.svelte.ts'
+import { countItems } from '../../text/heading.ts'
 import { asMessage } from '../../text/message.ts'
 import { linksIn, type WebLink } from '../../text/web-links.ts'
 import { DELETED } from '../messages/deleted.ts'
@@ -178,5 +179,5 @@ async function copy(text: string, controls: Controls, copied: string = GENERAL.t
 
 /** Copies the whole list to the clipboard, formatted for a chat message. */
 export async function copyAll({ list }: View, controls: Controls): Promise<void> {
-  if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedText(list.items.length))
+  if ('items' in list) await copy(asMessage(list.name, list.items), controls, copiedText(countItems(list.items)))
 }

@@ -7,7 +7,7 @@
   import type { ImportProps } from '../components/lazy-parts.ts'
   import UserText from '../components/UserText.svelte'
   import Sheet from '../components/Sheet.svelte'
-  import { Duplicates, type LineOutcome } from '../list/duplicates.ts'
+  import { Duplicates } from '../list/duplicates.ts'
   import { GENERAL } from '../messages/general.ts'
   import { addItemsLabel, IMPORT_EXPORT, lineCountText, tooManyItemsText } from '../messages/import-export.ts'
   import { ITEMS_MAX, TEXT_MAX, tooLong } from '../messages/items.ts'
@@ -40,7 +40,7 @@
       return {
         ...line,
         why,
-        outcome: outcomeOf(line),
+        outcome: existing.outcomeOf(line),
         isTaken: line.text.length <= TEXT_MAX && (why === null) !== toggled.has(at),
       }
     }),
@@ -52,15 +52,10 @@
     return new Set()
   }
 
-  /** A heading that the list has already is not skipped, because it says where its items go. */
-  function outcomeOf(line: ImportedLine): LineOutcome {
-    return line.heading ? 'add' : existing.outcomeOf(line)
-  }
-
   function exclusionReason(line: ImportedLine): string | null {
     if (line.text.length > TEXT_MAX) return tooLong(line.text)
     if (line.excluded) return IMPORT_EXPORT[line.kind ?? 'heading']
-    return outcomeOf(line) === 'skip' ? GENERAL.onTheListAlready : null
+    return existing.outcomeOf(line) === 'skip' ? GENERAL.onTheListAlready : null
   }
 
   function toggle(at: number): void {
