@@ -41,7 +41,12 @@ export function listsInRows(rows: readonly (readonly string[])[]): readonly Impo
 
 function boardsOf(lists: readonly NestedList[]): readonly ImportedList[] {
   const boards = new Set(lists.map(({ folder }) => folder))
-  return Array.from(boards, (board) => asOneBoard(lists.filter(({ folder }) => folder === board), board))
+  return Array.from(boards, (board) =>
+    asOneBoard(
+      lists.filter(({ folder }) => folder === board),
+      board,
+    ),
+  )
 }
 
 /** Todoist exports also contain settings and comment rows, which are skipped. */

@@ -4,7 +4,17 @@
  */
 import { itemsOf } from '../text/pasted.ts'
 import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
-import { asOneBoard, byList, byListName, nameOf, POSITION, SUBTASKS, withDistinctNames, type ExportedList, type NestedList } from './record-lists.ts'
+import {
+  asOneBoard,
+  byList,
+  byListName,
+  nameOf,
+  POSITION,
+  SUBTASKS,
+  withDistinctNames,
+  type ExportedList,
+  type NestedList,
+} from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
 import { asLines, type ImportedList } from './types.ts'
 

@@ -161,7 +161,9 @@ export function tableOf(rows: Rows): Table | null {
       })
       const sectionColumn = groupedBy === null ? undefined : sections.candidates[groupedBy]
       const isGrouped = sectionColumn !== undefined && sectionColumn.index !== column
-      return [...titles, ...(isGrouped ? inSections(lines, sectionsIn(below, sectionColumn, column)) : lines)].filter(({ text }) => text !== '')
+      return [...titles, ...(isGrouped ? inSections(lines, sectionsIn(below, sectionColumn, column)) : lines)].filter(
+        ({ text }) => text !== '',
+      )
     },
   }
 }

@@ -32,9 +32,7 @@ export function asTitle(name: string): string {
 
 /** Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import. */
 export function asTexts(lists: readonly ListCopy[]): string {
-  return lists
-    .map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [EMPTY_ITEM] : items))
-    .join('\n')
+  return lists.map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [EMPTY_ITEM] : items)).join('\n')
 }
 
 /** Formats each item, and puts a blank line between an item and the next heading. */

@@ -7,10 +7,7 @@ import { show } from './preview.ts'
 
 /** Each list as "name: items". A question mark before the name marks an uncertain list. */
 const shown = (lists: readonly ImportedList[]): readonly string[] =>
-  lists.map(
-    ({ name, lines, uncertain }) =>
-      `${uncertain === true ? '?' : ''}${name}: ${lines.map(show).join(' | ')}`,
-  )
+  lists.map(({ name, lines, uncertain }) => `${uncertain === true ? '?' : ''}${name}: ${lines.map(show).join(' | ')}`)
 const read = (value: unknown): readonly string[] => shown(listsInRecords(JSON.stringify(value)))
 
 const DAY = '2026-03-01T09:00:00Z'

@@ -57,7 +57,10 @@ describe('sections in tables', () => {
     const content = contentOf('a.csv', 'Item,Category,Shop\nMilk,Dairy,Market\nFigs,Fruit,Corner\nBrie,Dairy,Market')
     if (content.is !== 'table') throw new Error('not a table')
     const { sections, linesOf, likely } = content.table
-    const groupedBy = (at: number | null): string => itemsAmong(linesOf(likely, null, at)).map(show).join(' | ')
+    const groupedBy = (at: number | null): string =>
+      itemsAmong(linesOf(likely, null, at))
+        .map(show)
+        .join(' | ')
     expect(sections).toEqual(['Category', 'Shop'])
     expect(groupedBy(1)).toBe('§Market | Milk | Brie | §Corner | Figs')
     expect(groupedBy(null)).toBe('Milk | Figs | Brie')

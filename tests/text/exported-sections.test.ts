@@ -10,7 +10,29 @@ import type { NewItem } from '../../client/view.ts'
 import fc from '../support/fast-check.ts'
 
 const RUNS = { seed: 20_261_226, numRuns: 300 }
-const PARTS = ['Note', '肉', '5', ':', '：', '# ', '## ', ' #', '＃ ', '[x] ', '[ ]', '☑', '- ', '1. ', '=', '**', '“', '”', '\\', '<br>', ' ']
+const PARTS = [
+  'Note',
+  '肉',
+  '5',
+  ':',
+  '：',
+  '# ',
+  '## ',
+  ' #',
+  '＃ ',
+  '[x] ',
+  '[ ]',
+  '☑',
+  '- ',
+  '1. ',
+  '=',
+  '**',
+  '“',
+  '”',
+  '\\',
+  '<br>',
+  ' ',
+]
 
 function anyItems(lineBreaks: readonly string[]): fc.Arbitrary<readonly NewItem[]> {
   const text = fc

@@ -34,7 +34,14 @@ describe('a pasted heading', () => {
   const EMPTY = { before: '', after: '' }
 
   test('starts a section, unless it has a list marker', () => {
-    expect(itemsOf('Bags\nDairy:\n- Milk\n- Note:\n\n# Fruit\n☑ Figs').map(show)).toEqual(['Bags', '§Dairy', 'Milk', 'Note:', '§Fruit', '✓Figs'])
+    expect(itemsOf('Bags\nDairy:\n- Milk\n- Note:\n\n# Fruit\n☑ Figs').map(show)).toEqual([
+      'Bags',
+      '§Dairy',
+      'Milk',
+      'Note:',
+      '§Fruit',
+      '✓Figs',
+    ])
   })
 
   test('keeps its colon when it is pasted alone, so that Enter adds a heading', () => {

@@ -125,7 +125,7 @@ test('a category column becomes sections, which can be turned off and are not co
   await dropOrPaste(page, 'drop', 'Item,Category\nKite,Toys\nRye,Food\nBall,Toys', 'a.csv')
   const grouped = ['(Item)', '§Toys', 'Kite', 'Ball', '§Food', 'Rye']
   expect(await preview(page)).toEqual(grouped)
-  const column = page.getByRole('radiogroup', { name: 'Section column' })
+  const column = page.getByRole('group', { name: 'Section column' })
   await column.getByRole('radio', { name: 'No column' }).check({ force: true })
   expect(await preview(page)).toEqual(['(Item)', 'Kite', 'Rye', 'Ball'])
   await page.keyboard.press('ArrowRight')

@@ -39,7 +39,7 @@
     />
   </div>
 {/if}
-{#if table.sections.length > 0}
+{#if table.likelySections !== null || (table.uncertain && table.sections.length > 0)}
   <div>
     <span>{IMPORT_EXPORT.sectionsAreIn}</span>
     <Choice
