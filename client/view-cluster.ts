@@ -70,6 +70,8 @@ export type ShownConflict = { readonly id: string; readonly isOfOthers?: boolean
   | { readonly is: 'name'; readonly had: string }
   | { readonly is: 'text'; readonly item: ItemId; readonly had: string }
   | { readonly is: 'done'; readonly item: ItemId; readonly text: string; readonly had: boolean }
+  /** `had`: whether it was a heading in this browser. */
+  | { readonly is: 'heading'; readonly item: ItemId; readonly text: string; readonly had: boolean }
   /** The item had another position in this browser. */
   | { readonly is: 'place'; readonly item: ItemId; readonly text: string }
   /** The user had taken the item, and another user holds it now, or has since given it back (`isFree`). */

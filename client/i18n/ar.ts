@@ -444,6 +444,7 @@ export const ar: Texts = {
     met: (n) => `${changes(n)} في موضع تغيّر هنا أيضًا.`,
     had: (device, text) => `في ${thisDevice(device)}: «${text}»`,
     hadDone: (device, done) => `في ${thisDevice(device)}: ${done ? 'تم' : 'لم يتم'}`,
+    hadHeading: (device, heading) => `في ${thisDevice(device)}: ${heading ? 'عنوان' : 'عنصر'}`,
     hadElsewhere: (device) => `في ${thisDevice(device)}: في موضع آخر`,
     youDeleted: 'حُذف لديك، وتغيّر لدى شخص آخر',
     somebodyDeleted: (text) => `حُذف «${text}» بعد أن تغيّر لديك`,
@@ -453,6 +454,7 @@ export const ar: Texts = {
   otherCopy: {
     had: (text) => `في نسخة أخرى: «${text}»`,
     hadDone: (done) => `في نسخة أخرى: ${done ? 'تم' : 'لم يتم'}`,
+    hadHeading: (heading) => `في نسخة أخرى: ${heading ? 'عنوان' : 'عنصر'}`,
     hadElsewhere: 'في نسخة أخرى: في موضع آخر',
     taken: 'في نسخة أخرى: تولاه شخص ما',
     deleted: 'لم يكن موجودًا في نسخة أخرى',

@@ -448,6 +448,7 @@ export const de: Texts = {
     met: (n) => plural(n, { one: 'Es gibt einen Konflikt.', other: `Es gibt ${number(n)} Konflikte.` }),
     had: (device, text) => `${capital(thisDevice(device))} hatte „${text}“`,
     hadDone: (device, done) => `${capital(thisDevice(device))} hatte es als ${done ? 'erledigt' : 'nicht erledigt'}`,
+    hadHeading: (device, heading) => `${capital(thisDevice(device))} hatte es als ${heading ? 'Überschrift' : 'Eintrag'}`,
     hadElsewhere: (device) => `${capital(thisDevice(device))} hatte es an anderer Stelle`,
     youDeleted: 'Du hattest es gelöscht, und jemand hat es geändert',
     somebodyDeleted: (text) => `Jemand hat „${text}“ gelöscht, und du hattest es geändert`,
@@ -457,6 +458,7 @@ export const de: Texts = {
   otherCopy: {
     had: (text) => `Eine andere Kopie hatte „${text}“`,
     hadDone: (done) => `Eine andere Kopie hatte es als ${done ? 'erledigt' : 'nicht erledigt'}`,
+    hadHeading: (heading) => `Eine andere Kopie hatte es als ${heading ? 'Überschrift' : 'Eintrag'}`,
     hadElsewhere: 'Eine andere Kopie hatte es an anderer Stelle',
     taken: 'In einer anderen Kopie wollte sich jemand kümmern',
     deleted: 'Eine andere Kopie hatte es nicht',

@@ -476,6 +476,7 @@ export const en = {
     met: (changes: number) => (changes === 1 ? 'One change conflicts.' : `${number(changes)} changes conflict.`),
     had: (device: Device, text: string) => `This ${device ?? 'browser'} had “${text}”`,
     hadDone: (device: Device, done: boolean) => `This ${device ?? 'browser'} had it ${done ? 'done' : 'not done'}`,
+    hadHeading: (device: Device, heading: boolean) => `This ${device ?? 'browser'} had it ${heading ? 'as a heading' : 'as an item'}`,
     hadElsewhere: (device: Device) => `This ${device ?? 'browser'} had it in another position`,
     youDeleted: 'You had deleted it, and somebody changed it',
     somebodyDeleted: (text: string) => `Somebody deleted “${text}”, which you had changed`,
@@ -486,6 +487,7 @@ export const en = {
   otherCopy: {
     had: (text: string) => `Another copy had “${text}”`,
     hadDone: (done: boolean) => `Another copy had it ${done ? 'done' : 'not done'}`,
+    hadHeading: (heading: boolean) => `Another copy had it ${heading ? 'as a heading' : 'as an item'}`,
     hadElsewhere: 'Another copy had it in another position',
     taken: 'In another copy, somebody was on it',
     deleted: 'Another copy did not have it',

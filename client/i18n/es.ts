@@ -445,6 +445,7 @@ export const es: Texts = {
     met: (n) => plural(n, { one: 'Hay un conflicto.', other: `Hay ${number(n)} conflictos.` }),
     had: (device, text) => `${capital(thisDevice(device))} tenía «${text}»`,
     hadDone: (device, done) => `${capital(thisDevice(device))} lo tenía ${done ? 'hecho' : 'sin hacer'}`,
+    hadHeading: (device, heading) => `${capital(thisDevice(device))} lo tenía ${heading ? 'como encabezado' : 'como elemento'}`,
     hadElsewhere: (device) => `${capital(thisDevice(device))} lo tenía en otro lugar`,
     youDeleted: 'Lo habías eliminado, y alguien lo cambió',
     somebodyDeleted: (text) => `Alguien eliminó «${text}», que habías cambiado`,
@@ -454,6 +455,7 @@ export const es: Texts = {
   otherCopy: {
     had: (text) => `Otra copia tenía «${text}»`,
     hadDone: (done) => `Otra copia lo tenía ${done ? 'hecho' : 'sin hacer'}`,
+    hadHeading: (heading) => `Otra copia lo tenía ${heading ? 'como encabezado' : 'como elemento'}`,
     hadElsewhere: 'Otra copia lo tenía en otro lugar',
     taken: 'En otra copia, alguien se encargaba',
     deleted: 'Otra copia no lo tenía',

@@ -447,6 +447,7 @@ export const fr: Texts = {
     met: (n) => plural(n, { one: 'Il y a un conflit.', other: `Il y a ${number(n)} conflits.` }),
     had: (device, text) => `Sur ${thisDevice(device)}, il y avait « ${text} »`,
     hadDone: (device, done) => `Sur ${thisDevice(device)}, c’était ${done ? 'fait' : 'à faire'}`,
+    hadHeading: (device, heading) => `Sur ${thisDevice(device)}, c’était ${heading ? 'un titre' : 'un élément'}`,
     hadElsewhere: (device) => `Sur ${thisDevice(device)}, c’était à un autre endroit`,
     youDeleted: 'Vous l’aviez supprimé, et quelqu’un l’a modifié',
     somebodyDeleted: (text) => `Quelqu’un a supprimé « ${text} », que vous aviez modifié`,
@@ -456,6 +457,7 @@ export const fr: Texts = {
   otherCopy: {
     had: (text) => `Dans une autre copie, il y avait « ${text} »`,
     hadDone: (done) => `Dans une autre copie, c’était ${done ? 'fait' : 'à faire'}`,
+    hadHeading: (heading) => `Dans une autre copie, c’était ${heading ? 'un titre' : 'un élément'}`,
     hadElsewhere: 'Dans une autre copie, c’était à un autre endroit',
     taken: 'Dans une autre copie, quelqu’un s’en chargeait',
     deleted: 'Dans une autre copie, ce n’était pas là',

@@ -419,6 +419,7 @@ export const ja: Texts = {
     met: (n) => `${number(n)}件の競合があります。`,
     had: (device, text) => `${thisDevice(device)}では「${text}」でした`,
     hadDone: (device, done) => `${thisDevice(device)}では${done ? '完了' : '未完了'}でした`,
+    hadHeading: (device, heading) => `${thisDevice(device)}では${heading ? '見出し' : '項目'}でした`,
     hadElsewhere: (device) => `${thisDevice(device)}では別の場所にありました`,
     youDeleted: 'あなたが削除した項目を、誰かが変更しました',
     somebodyDeleted: (text) => `あなたが変更した「${text}」を、誰かが削除しました`,
@@ -428,6 +429,7 @@ export const ja: Texts = {
   otherCopy: {
     had: (text) => `別のコピーでは「${text}」でした`,
     hadDone: (done) => `別のコピーでは${done ? '完了' : '未完了'}でした`,
+    hadHeading: (heading) => `別のコピーでは${heading ? '見出し' : '項目'}でした`,
     hadElsewhere: '別のコピーでは別の場所にありました',
     taken: '別のコピーでは担当者がいました',
     deleted: '別のコピーにはありませんでした',

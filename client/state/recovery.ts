@@ -117,6 +117,7 @@ function describeConflict({ id, what, use: [command, ...more] }: Conflict, list:
       return { id, is: 'gone', had: command.text }
     case 'edit':
     case 'check':
+    case 'convert':
     case 'move':
     case 'delete':
     case 'take':
@@ -130,9 +131,12 @@ function describeConflict({ id, what, use: [command, ...more] }: Conflict, list:
       if (command.type === 'take') return { id, is: 'taken', item: command.id, text, isFree: slot.item.holder === undefined }
       if (command.type === 'edit') return command.text === text ? next() : { id, is: 'text', item: command.id, had: command.text }
       if (command.type === 'check') return command.done === done ? next() : { id, is: 'done', item: command.id, text, had: command.done }
+      if (command.type === 'convert')
+        return command.heading === (slot.item.heading === true)
+          ? next()
+          : { id, is: 'heading', item: command.id, text, had: command.heading }
       return { id, is: what === 'place' ? 'place' : 'deleted', item: command.id, text }
     }
-    case 'convert':
     case 'sort':
     case 'clear':
     case 'skip':

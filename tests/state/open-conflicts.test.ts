@@ -22,6 +22,15 @@ test('G9: a conflict between an edit and a deletion becomes a text conflict when
   expect(shown()).toEqual([])
 })
 
+test('G9: a conversion that lost a conflict is offered to its author', () => {
+  const copy = new Copy()
+  copy.submit('t0_ada', 1, add('Dairy'))
+  const conflicts = [{ id: 'one', what: 'done', use: [{ type: 'convert', id: 't0_ada.1', heading: true }], isOwn: true }]
+  const state = new RecoveryState({ conflicts, replica: copy.replica } as unknown as ListClient, {} as Edits, () => 0)
+  const shown = state.view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
+  expect(shown).toMatchObject([{ is: 'heading', item: 't0_ada.1', text: 'Dairy', had: true }])
+})
+
 test('G13: the author of a losing edit gets a notice about a conflict that another tab found, until dismissing it', () => {
   const { replica } = new Copy()
   const stateOf = (isOwn: boolean): RecoveryState => {

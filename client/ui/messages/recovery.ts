@@ -135,6 +135,8 @@ export function conflictTexts(conflict: ShownConflict, device: string | null): r
       return [isOwn ? BACK.had(device, isolate(conflict.had)) : OTHER_COPY.had(isolate(conflict.had)), useVersion]
     case 'done':
       return [isOwn ? BACK.hadDone(device, conflict.had) : OTHER_COPY.hadDone(conflict.had), useVersion]
+    case 'heading':
+      return [isOwn ? BACK.hadHeading(device, conflict.had) : OTHER_COPY.hadHeading(conflict.had), useVersion]
     case 'place':
       return [isOwn ? BACK.hadElsewhere(device) : OTHER_COPY.hadElsewhere, BACK.moveIt]
     case 'taken':
