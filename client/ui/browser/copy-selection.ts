@@ -3,12 +3,17 @@ import type { Item, NewItem } from '../../view.ts'
 import { itemsOf } from '../../text/pasted.ts'
 import { asLines, formatItems, FORMULA } from '../../text/saved-copy.ts'
 
-/** Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. */
-export function copySelection(visible: () => readonly Item[]): (list: HTMLElement) => () => void {
+type Expand = (rows: readonly Item[]) => readonly Item[]
+
+/**
+ * Attachment for the list element. `visible`: its items in display order, including rows that are not rendered yet. `withFolded` adds the
+ * items of folded sections to the selected rows.
+ */
+export function copySelection(visible: () => readonly Item[], withFolded: Expand): (list: HTMLElement) => () => void {
   return (list) => {
     const oncopy = (event: ClipboardEvent): void => {
       const isField = event.target instanceof Element && event.target.matches('textarea, input:not([type=checkbox])')
-      const text = isField ? null : selectedText(list, visible())
+      const text = isField ? null : selectedText(list, visible(), withFolded)
       if (text === null || event.clipboardData === null) return
       event.preventDefault()
       event.clipboardData.setData('text/plain', text)
@@ -20,7 +25,7 @@ export function copySelection(visible: () => readonly Item[]): (list: HTMLElemen
 }
 
 /** Null if no item text is selected. */
-function selectedText(list: HTMLElement, visible: readonly Item[]): string | null {
+function selectedText(list: HTMLElement, visible: readonly Item[], withFolded: Expand): string | null {
   const selection = document.getSelection()
   if (selection === null || selection.rangeCount === 0 || selection.isCollapsed) return null
   // Firefox creates several ranges if something between them cannot be selected.
@@ -33,7 +38,7 @@ function selectedText(list: HTMLElement, visible: readonly Item[]): string | nul
   if (first === undefined || end === undefined) return null
   if (first === end && !isGap(first)) return selectedIn(range, first)
   const rowsBefore = (part: HTMLElement): number => parts.slice(0, parts.indexOf(part)).reduce((sum, one) => sum + rowsIn(one), 0)
-  return linesOf(visible.slice(rowsBefore(first), rowsBefore(end) + rowsIn(end)))
+  return linesOf(withFolded(visible.slice(rowsBefore(first), rowsBefore(end) + rowsIn(end))))
 }
 
 const isGap = (part: HTMLElement): boolean => part.hasAttribute('data-gap')

@@ -13,7 +13,7 @@ import { DELETED } from '../messages/deleted.ts'
 import { short, GENERAL, youAre } from '../messages/general.ts'
 import { conflictTexts, keepLabel, RECOVERY } from '../messages/recovery.ts'
 import { copiedText, IMPORT_EXPORT } from '../messages/import-export.ts'
-import { ALL_DONE, typingText, ITEM, itemStatusText } from '../messages/items.ts'
+import { ALL_DONE, typingText, ITEM, itemStatusText, SECTIONS } from '../messages/items.ts'
 import { madeBy } from '../messages/missed-changes.ts'
 import { SUGGESTIONS } from '../messages/suggestions.ts'
 import { holderText, TAKING } from '../messages/taking.ts'
@@ -40,8 +40,8 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
     ...(controls.offline.conflicts.get(item.id) ?? []).flatMap((conflict) => conflictEntries(conflict, controls)),
     ...linksIn(item.text).map((link) => openEntry(link, linksIn(item.text).length > 1)),
     { is: 'act', label: GENERAL.edit, keys: 'Enter', act: () => controls.edit(item.id) },
-    { is: 'act', label: item.done ? GENERAL.notDone : GENERAL.done, keys: 'Space', act: () => controls.check(item.id, !item.done) },
-    ...takeEntries(item, controls),
+    ...(item.heading ? [foldEntry(item.id, controls)] : [doneEntry(item, controls), ...takeEntries(item, controls)]),
+    { is: 'act', label: item.heading ? SECTIONS.toItem : SECTIONS.toHeading, keys: 'H', act: () => controls.convert(item.id) },
     { is: 'line' },
     step(GENERAL.moveUp, 'up', 'Alt ↑'),
     step(GENERAL.moveDown, 'down', 'Alt ↓'),
@@ -52,6 +52,15 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
     { is: 'act', label: GENERAL.copy, act: () => void copy(item.text, controls) },
     { is: 'act', label: GENERAL.delete, keys: 'Del', tone: 'trouble', act: () => controls.delete(item.id) },
   ]
+}
+
+function doneEntry({ id, done }: Item, controls: Controls): MenuEntry {
+  return { is: 'act', label: done ? GENERAL.notDone : GENERAL.done, keys: 'Space', act: () => controls.check(id, !done) }
+}
+
+function foldEntry(id: ItemId, controls: Controls): MenuEntry {
+  const label = controls.isFolded(id) ? SECTIONS.expand : SECTIONS.collapse
+  return { is: 'act', label, keys: 'Space', off: controls.isFiltered, act: () => controls.toggleFold(id) }
 }
 
 /** Offers to take over a claimed item directly, because the menu already shows who holds it. */

@@ -11,6 +11,7 @@
   import { typedLines } from './placement.ts'
   import Suggestions from './Suggestions.svelte'
   import { handleInput } from '../rows/line-breaks.ts'
+  import { FOCUS_TARGET } from '../rows/steady-order.svelte.ts'
   import { narrow } from '../browser/clipboard-and-files.ts'
   import { linesIn } from '../../text/clean.ts'
   import { handlePaste } from '../browser/paste.ts'
@@ -138,7 +139,7 @@
     const above = document.elementFromPoint(left + width / 2, top - 12)?.closest<HTMLElement>('[data-item]')
     field?.blur()
     // Allow scrolling here, because the box may partly cover that row.
-    above?.querySelector<HTMLElement>('input[type=checkbox]')?.focus()
+    above?.querySelector<HTMLElement>(FOCUS_TARGET)?.focus()
   }
 
   function onkeydown(event: KeyboardEvent): void {

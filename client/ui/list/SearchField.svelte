@@ -7,6 +7,8 @@
 
   let { controls, onclose }: { controls: Controls; onclose: () => void } = $props()
 
+  let found = $derived(controls.visible.filter(({ heading }) => !heading).length)
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.isComposing) return
     if (event.key === 'Escape') {
@@ -33,7 +35,7 @@
     {onkeydown}
     {@attach (field) => field.focus({ preventScroll: true })}
   />
-  <span class="found" role="status">{ITEM.found(controls.visible.length, controls.order.shown.length)}</span>
+  <span class="found" role="status">{ITEM.found(found, controls.order.index.itemCount)}</span>
   <button type="button" class="button small square" aria-label={GENERAL.closeSearch} onclick={onclose}><Icon name="close" /></button>
 </div>
 

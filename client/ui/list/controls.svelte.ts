@@ -1,6 +1,6 @@
 /**
- * The UI-only state of an open list: typed text, focused row, hidden done items, search and local toasts. It turns user input into actions,
- * without knowing how they are executed.
+ * The UI-only state of an open list: typed text, focused row, hidden done items, folded sections, search and local toasts. It turns user
+ * input into actions, without knowing how they are executed.
  */
 import { focusInPlace } from '../browser/focus-recovery.ts'
 import { OfflineState } from './disconnected.svelte.ts'
@@ -10,16 +10,19 @@ import type { Destination } from './keys.ts'
 import { Memory } from './memory.ts'
 import { inSections } from './placement.ts'
 import type { RowPositions } from '../rows/motion.ts'
-import { afterStep, linesOf, predecessor } from '../rows/order.ts'
+import { stepTarget, type Arrangement } from '../rows/moves.ts'
+import { headingOf, sectionsOf } from '../rows/sections.ts'
+import { moved, linesOf, predecessor } from '../rows/order.ts'
 import { RowEditing } from './row-editing.svelte.ts'
 import { matchesSearch, searchKey } from './search-key.ts'
 import { Announcer } from './announcements.svelte.ts'
-import { checkboxOf } from '../rows/steady-order.svelte.ts'
+import { visibleRows } from './visible-rows.ts'
+import { focusTargetOf } from '../rows/steady-order.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import type { Additions, Item, ItemId, NewItem, View, Action } from '../../view.ts'
 import { short, GENERAL } from '../messages/general.ts'
-import { ALL_DONE, ITEM } from '../messages/items.ts'
+import { ALL_DONE, ITEM, SECTIONS } from '../messages/items.ts'
 import { heldItemText, TAKING } from '../messages/taking.ts'
 
 export { DRAFT, type Editing } from '../rows/editing.ts'
@@ -66,11 +69,16 @@ export class Controls extends RowEditing {
 
   readonly #visible = $derived.by(() => {
     const terms = searchTerms(this.search)
-    // A search also finds hidden done items.
-    const isVisible = (item: Item): boolean => (terms.length === 0 ? !this.done.hides(item) : matchesSearch(item, terms))
-    const { shown } = this.order
-    const edited = terms.length > 0 || this.done.hidden ? this.editedId : undefined
-    const visible = edited === undefined ? shown : shown.filter((item) => item.id === edited || isVisible(item))
+    const { shown, index } = this.order
+    const isWhole = terms.length === 0 && !this.done.hidden && !index.hasHeadings
+    const visible = isWhole
+      ? shown
+      : visibleRows(shown, {
+          terms,
+          edited: this.editedId,
+          isHidden: (item) => this.done.hides(item),
+          isFolded: (id) => this.folds.has(id),
+        })
     // Return the same array while its items are unchanged, so that starting an edit re-renders nothing.
     if (!isSame(visible, this.#lastVisible)) this.#lastVisible = visible
     return this.#lastVisible
@@ -84,10 +92,15 @@ export class Controls extends RowEditing {
   readonly doneCount = $derived(this.order.index.doneCount)
   /** The number of hidden done items. A search may still show them. */
   readonly hiddenCount = $derived.by(() => this.done.hiddenCount(this.order.index))
+  /** A search is filtering the rows. */
+  readonly isFiltered = $derived(searchTerms(this.search).length > 0)
+  /** The items of each section, hidden or not, by the id of its heading. */
+  readonly sectionItems = $derived(new Map(sectionsOf(this.order.shown).map(({ heading, items }) => [heading?.id, items])))
 
   constructor(link: string, action: (action: Action) => void) {
     super(link, (given) => {
       if (this.#hides(given)) this.search = null
+      this.folds.expect(given)
       action(given)
     })
     this.offline = new OfflineState(keyOf(link))
@@ -114,6 +127,15 @@ export class Controls extends RowEditing {
     return item === undefined ? -1 : this.visible.indexOf(item)
   }
 
+  /** The position among the visible rows of a draft row that follows `after`, which may be hidden. */
+  positionBelow(after: ItemId | null): number {
+    const at = after === null ? -1 : this.positionOf(after)
+    if (after === null || at >= 0) return at + 1
+    const { shown } = this.order
+    const below = new Set(shown.slice(shown.findIndex(({ id }) => id === after) + 1))
+    return this.item(after) === undefined ? this.visible.length : this.visible.filter((row) => !below.has(row)).length
+  }
+
   receive(view: View): void {
     const { list } = view
     const items = 'items' in list ? list.items : []
@@ -125,6 +147,7 @@ export class Controls extends RowEditing {
     const next = this.ghost.mergeInto(items, this.editedId, view.deletedBy)
     this.follow(items)
     this.done.receive(this.items, next)
+    this.folds.receive(next)
     this.items = next
     this.order.receive(this.done.inOrder(next))
     this.followAddedItem(items)
@@ -192,13 +215,13 @@ export class Controls extends RowEditing {
   }
 
   check(id: ItemId, done: boolean): void {
-    this.dispatch({ do: 'check', id, done })
+    if (!this.item(id)?.heading) this.dispatch({ do: 'check', id, done })
   }
 
   /** Toggles the user's take on an item. If another user holds it, shows a toast that offers to take it over. */
   take(id: ItemId): void {
     const item = this.item(id)
-    if (item === undefined || !this.canTake) return
+    if (item === undefined || item.heading || !this.canTake) return
     const { holder, text, done } = item
     const takeFrom = (from: string | null): void => this.dispatch({ do: 'take', id, from })
     if (holder?.me === true) this.dispatch({ do: 'give-back', id, from: holder.take })
@@ -220,7 +243,7 @@ export class Controls extends RowEditing {
     this.dispatch({ do: 'delete', id, ...(was !== undefined && { was }) })
     if (neighbour !== null) this.current = neighbour
     // The row disappears only in a later frame, and a repeated key press must already reach the next one. An editor may continue elsewhere.
-    if (!isEdited) focusInPlace(checkboxOf(neighbour))
+    if (!isEdited) focusInPlace(focusTargetOf(neighbour))
   }
 
   /** Restores a deleted item or an earlier text. Without `text`, the item returns as it was. */
@@ -234,25 +257,38 @@ export class Controls extends RowEditing {
     this.sheet = 'history'
   }
 
+  /** Moves an item, or a heading with its items. */
   move(id: ItemId, after: ItemId | null): void {
-    const { shown } = this.order
-    // With done items at the end, the first done item is still displayed after the open ones.
-    this.order.move(id, after ?? predecessor(shown, this.siblings(id, shown)[0]?.id ?? id))
+    // The list order says which items a heading takes along and which row ends a section.
+    const from = this.item(id)?.heading ? this.items : this.order.shown
+    this.order.showMove(this.done.inOrder(moved(from, id, after)))
     this.dispatch({ do: 'move', id, after })
-    const { visible } = this
-    const at = this.positionOf(id)
-    if (at >= 0) this.announcer.announce(ITEM.place(short(visible[at]!.text), at + 1, visible.length))
+    this.#announcePlace(id)
   }
 
+  /** A heading is counted among the headings, and an item within its section. */
+  #announcePlace(id: ItemId): void {
+    const row = this.item(id)
+    if (row === undefined) return
+    const heading = row.heading ? null : headingOf(this.order.shown, id)
+    const rows = this.positionOf(id) < 0 ? this.order.shown : this.visible
+    const among = row.heading ? rows.filter((one) => one.heading) : sectionsOf(rows).find((one) => one.heading === heading)!.items
+    const place = [short(row.text), among.indexOf(row) + 1, among.length] as const
+    this.announcer.announce(heading === null ? ITEM.place(...place) : SECTIONS.place(...place, short(heading.text)))
+  }
+
+  /** Moves a row by one step. An item keeps the focus, so the section that it enters unfolds. */
   step(id: ItemId, step: Destination): void {
-    const after = afterStep(this.siblings(id, this.order.shown), this.siblings(id, this.visible), id, step)
-    if (after !== undefined) this.move(id, after)
+    const row = this.item(id)
+    const after = row === undefined ? undefined : stepTarget(this.arrangementFor(row), row, step)
+    if (after === undefined) return
+    if (!row?.heading) this.folds.unfold(after)
+    this.move(id, after)
   }
 
-  /** The items that this one can be reordered with. Done items at the end are reordered among themselves. */
-  siblings(id: ItemId, among: readonly Item[]): readonly Item[] {
-    const own = this.item(id)
-    return own === undefined ? among : this.done.siblings(own, among)
+  /** The rows among which this one moves. */
+  arrangementFor(row: Item): Arrangement {
+    return { items: this.items, shown: this.order.shown, visible: this.visible, isSibling: (other) => this.done.isSibling(row, other) }
   }
 
   again(id: ItemId): void {
@@ -260,7 +296,7 @@ export class Controls extends RowEditing {
     if (ghost?.id !== id) return this.action({ do: 'again', id })
     const after = predecessor(this.order.shown, id)
     this.ghost.drop()
-    this.add(after, [{ text: ghost.text, done: false }])
+    this.add(after, [{ text: ghost.text, done: false, ...(ghost.heading && { heading: true }) }])
   }
 
   dismiss(id: ItemId): void {
@@ -276,6 +312,37 @@ export class Controls extends RowEditing {
     const at = this.positionOf(id)
     const to = { up: at - 1, down: at + 1, top: 0, end: visible.length - 1 }[step]
     return visible[to]?.id ?? null
+  }
+
+  // Sections
+
+  /** Turns an item into a heading, or a heading into an item. */
+  convert(id: ItemId): void {
+    this.order.expectOwn()
+    this.dispatch({ do: 'convert', id, heading: !this.item(id)?.heading })
+  }
+
+  /** False during a search, which shows the results of every section. */
+  isFolded(heading: ItemId): boolean {
+    return this.folds.has(heading) && !this.isFiltered
+  }
+
+  toggleFold(heading: ItemId): void {
+    if (this.isFiltered) return
+    this.finishEditing()
+    this.folds.set(heading, !this.folds.has(heading))
+    // Safari does not focus a pressed button, so the focus could still be in a row that disappears.
+    this.current = heading
+    focusInPlace(focusTargetOf(heading))
+  }
+
+  /** These visible rows, with the items of the folded sections among them. */
+  withFolded(rows: readonly Item[]): readonly Item[] {
+    return sectionsOf(rows).flatMap(({ heading, items }) => {
+      if (heading === null) return items
+      const all = this.isFolded(heading.id) ? this.sectionItems.get(heading.id)?.filter((item) => !this.done.hides(item)) : items
+      return [heading, ...(all ?? [])]
+    })
   }
 
   // Done items

@@ -1,9 +1,10 @@
 /**
- * The settings that hide done items or move them to the end, stored per browser and list. A ticked or unticked item moves only after a
+ * The settings that hide done items or move them to the end of their section, stored per browser and list. A ticked or unticked item moves only after a
  * short delay, so that a mistake can be corrected, and not while the user is still tapping rows or editing that item.
  */
 import type { ItemIndex } from './item-index.ts'
 import { diffRows } from '../rows/diff.ts'
+import { rowsOf, sectionsOf } from '../rows/sections.ts'
 import { read, write } from '../../storage/web-storage.ts'
 import type { Item, ItemId } from '../../view.ts'
 
@@ -67,14 +68,16 @@ export class DoneItems {
   inOrder(items: readonly Item[]): readonly Item[] {
     if (!this.#atEnd) return items
     if (this.#ordered?.of === items && this.#ordered.before === this.#before) return this.#ordered.items
-    const ordered = [...items.filter((item) => !this.#wasDone(item)), ...items.filter((item) => this.#wasDone(item))]
+    const ordered = sectionsOf(items).flatMap(({ heading, items: all }) =>
+      rowsOf({ heading, items: [...all.filter((item) => !this.#wasDone(item)), ...all.filter((item) => this.#wasDone(item))] }),
+    )
     this.#ordered = { of: items, before: this.#before, items: ordered }
     return ordered
   }
 
-  /** The items in `among` that this item can be reordered with. */
-  siblings(item: Item, among: readonly Item[]): readonly Item[] {
-    return this.#atEnd ? among.filter((one) => this.#wasDone(one) === this.#wasDone(item)) : among
+  /** Whether `item` can be placed next to `row`. Done items at the end are reordered among themselves. */
+  isSibling(item: Item, row: Item): boolean {
+    return !this.#atEnd || row.heading === true || this.#wasDone(row) === this.#wasDone(item)
   }
 
   /** Starts the delay for each item whose done state differs between `previous` and `items`. */

@@ -38,6 +38,10 @@ export class ItemIndex {
     return this.#itemCount
   }
 
+  get hasHeadings(): boolean {
+    return this.#itemCount < this.#items.length
+  }
+
   get doneCount(): number {
     return this.#doneCount
   }

@@ -7,7 +7,7 @@ export type Destination = 'up' | 'down' | 'top' | 'end'
 export type ItemShortcut =
   | { readonly do: 'go'; readonly to: Destination }
   | { readonly do: 'move'; readonly to: Destination }
-  | { readonly do: 'edit' | 'delete' | 'take' | 'menu' }
+  | { readonly do: 'edit' | 'delete' | 'take' | 'convert' | 'menu' }
 
 export type TypingShortcut =
   | { readonly do: 'keep' | 'keep-above' | 'split' | 'join' | 'done-next' | 'stop' | 'delete-empty' | 'undo' | 'redo' }
@@ -54,6 +54,7 @@ export function itemShortcut(key: Key, mac: boolean, direction: Direction = 'ltr
   if (key.key === 'Enter' || key.key === 'F2') return { do: 'edit' }
   if (key.key === 'Delete' || (mac && key.key === 'Backspace')) return { do: 'delete' }
   if (letterOf(key) === 't') return { do: 'take' }
+  if (letterOf(key) === 'h') return { do: 'convert' }
   if (arrowOf(key.key, direction) === 'forward' || key.key === 'ContextMenu' || letterOf(key) === 'm') return { do: 'menu' }
   return null
 }

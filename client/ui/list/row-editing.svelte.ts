@@ -2,6 +2,7 @@
 import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
 import { duplicateKey, Duplicates } from './duplicates.ts'
+import { Folds } from './folds.svelte.ts'
 import { ItemIndex } from './item-index.ts'
 import { endOfSection, typedLines } from './placement.ts'
 import { keyOf } from '../../storage/web-storage.ts'
@@ -17,6 +18,7 @@ import { TEXT_MAX } from '../messages/items.ts'
 export abstract class RowEditing {
   readonly order = new SteadyOrder()
   readonly drafts: Drafts
+  readonly folds: Folds
   readonly rows = new RowStates()
   current = $state.raw<ItemId | null>(null)
   /** For the view's items. */
@@ -38,6 +40,7 @@ export abstract class RowEditing {
   constructor(link: string, dispatch: (action: Action) => void) {
     this.dispatch = dispatch
     this.drafts = new Drafts(keyOf(link), () => this.#edit(null))
+    this.folds = new Folds(keyOf(link))
     this.adding = new PendingAdds(this.order, dispatch)
   }
 
@@ -51,6 +54,7 @@ export abstract class RowEditing {
     if (editing === this.#editing) return
     this.#edit(editing)
     this.drafts.row = editing
+    if (editing?.what === 'draft') this.folds.unfold(editing.after)
   }
 
   #edit(editing: Editing | null): void {
@@ -75,8 +79,14 @@ export abstract class RowEditing {
     return this.order.index.get(id)
   }
 
-  /** Focuses the item's checkbox once its row is rendered. */
+  /** Unfolds the section of an item. A heading is visible anyway. */
+  unfoldTo(id: ItemId | null): void {
+    if (id !== null && !this.item(id)?.heading) this.folds.unfold(id)
+  }
+
+  /** Focuses the row once it is rendered. */
   focus(id: ItemId | null): void {
+    this.unfoldTo(id)
     this.current = id
     void focusOn(id)
   }

@@ -42,6 +42,7 @@ export class SearchToggle {
   async close(): Promise<void> {
     const from = rowOf(document.activeElement) === null ? this.#from : null
     this.#from = null
+    this.#controls.unfoldTo(rowOf(document.activeElement))
     this.#controls.search = null
     this.#controls.revealed = null
     if (from === null) return

@@ -15,6 +15,7 @@ export const ITEMS_MAX = 5_000
 export const ITEM = textsOf('items')
 /** Texts for the bulk actions on done items. */
 export const ALL_DONE = textsOf('allDone')
+export const SECTIONS = textsOf('sections')
 const TOASTS = textsOf('toasts')
 
 /** The label of the commit progress ring around a checkbox. */

@@ -27,6 +27,8 @@ export function shortcutGroups(): readonly ShortcutGroup[] {
         [KEYS.move, 'Alt', '↑', '↓'],
         [KEYS.toTopOrEnd, 'Alt', 'Home', 'End'],
         [KEYS.take, 'T'],
+        [KEYS.convert, 'H'],
+        [KEYS.fold, 'Space'],
         [KEYS.delete, 'Del'],
         [KEYS.actions, 'M'],
       ],

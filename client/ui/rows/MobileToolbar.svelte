@@ -26,14 +26,16 @@
   onpointerdown={keepFocus}
   onmousedown={keepFocus}
 >
-  <button
-    type="button"
-    aria-label={item.done ? ITEM.untick(item.text) : ITEM.tick(item.text)}
-    onclick={() => controls.check(item.id, !item.done)}
-  >
-    <Icon name="check" size={22} /><span translate="yes">{tick}</span>
-  </button>
-  {#if controls.canTake && (!item.done || isMine)}
+  {#if !item.heading}
+    <button
+      type="button"
+      aria-label={item.done ? ITEM.untick(item.text) : ITEM.tick(item.text)}
+      onclick={() => controls.check(item.id, !item.done)}
+    >
+      <Icon name="check" size={22} /><span translate="yes">{tick}</span>
+    </button>
+  {/if}
+  {#if controls.canTake && !item.heading && (!item.done || isMine)}
     <button
       type="button"
       aria-label={isMine ? TAKING.giveBackOf(item.text) : TAKING.takeItOf(item.text)}

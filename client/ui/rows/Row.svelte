@@ -1,18 +1,20 @@
 <script lang="ts">
   /**
-   * One item's row. Its grid reserves space for every state, so that a state change causes no layout shift. The native checkbox is the
-   * focus target.
+   * The row of an item or a heading. Its grid reserves space for every state, so that a state change causes no layout shift. The focus
+   * target is an item's native checkbox, or a heading's fold button.
    */
   import ChangeMarker from '../list/ChangeMarker.svelte'
   import Conflicts from '../list/Conflicts.svelte'
   import ConflictActions from '../list/ConflictActions.svelte'
   import type { Controls } from '../list/controls.svelte.ts'
   import Editor from './Editor.svelte'
+  import FoldButton from './FoldButton.svelte'
   import ItemHolder from './ItemHolder.svelte'
   import PendingLabel from '../components/PendingLabel.svelte'
   import OthersTyping from './OthersTyping.svelte'
   import RefusedEdit from './RefusedEdit.svelte'
   import type { RowState } from './row-states.svelte.ts'
+  import SectionCount from './SectionCount.svelte'
   import CommitProgress from './CommitProgress.svelte'
   import { withLinks } from '../../text/web-links.ts'
   import type { Item } from '../../view.ts'
@@ -70,6 +72,7 @@
 <div
   role="listitem"
   class="row"
+  class:heading={item.heading}
   class:done={item.done}
   class:editing={editing !== null}
   class:dragged
@@ -83,21 +86,28 @@
   data-standing={item.standing.is}
 >
   <button type="button" class="grip" tabindex="-1" translate="no" aria-label={labels.move}></button>
-  <label class="check">
-    <input
-      type="checkbox"
-      checked={item.done}
-      disabled={locked}
-      tabindex={own.isCurrent ? 0 : -1}
-      translate="no"
-      aria-label={item.text}
-      aria-describedby={description}
-      onchange={(event) => controls.check(item.id, event.currentTarget.checked)}
-    />
-    <i></i>
-    {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
-  </label>
-  <div class="text">
+  {#if item.heading}
+    <span class="check">
+      {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
+      <FoldButton heading={item} {controls} isCurrent={own.isCurrent} {description} />
+    </span>
+  {:else}
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={item.done}
+        disabled={locked}
+        tabindex={own.isCurrent ? 0 : -1}
+        translate="no"
+        aria-label={item.text}
+        aria-describedby={description}
+        onchange={(event) => controls.check(item.id, event.currentTarget.checked)}
+      />
+      <i></i>
+      {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
+    </label>
+  {/if}
+  <div class="text" role={item.heading ? 'heading' : null} aria-level={item.heading ? 2 : null}>
     {#if editing !== null}
       <Editor {controls} {editing} label={ITEM.edit(item.text)} description={typists === undefined ? null : `typing-${item.id}`} />
     {:else}
@@ -121,7 +131,9 @@
     aria-haspopup="menu"
     onclick={(event) => onmenu(item, event.currentTarget)}
   ></button>
-  {#if item.holder !== undefined}
+  {#if item.heading}
+    <SectionCount heading={item.id} {controls} />
+  {:else if item.holder !== undefined}
     <ItemHolder {item} holder={item.holder} {controls} {locked} quiet={typists !== undefined} />
   {/if}
   {#if isActive}
@@ -164,7 +176,7 @@
       {/if}
     {/if}
   {/if}
-  {#if item.holder === undefined && !item.done && !locked && typists === undefined && editing === null && controls.canTake}
+  {#if item.holder === undefined && !item.done && !item.heading && !locked && typists === undefined && editing === null && controls.canTake}
     <!-- Must follow the margin notes, because a sibling selector hides its label when there is a note. -->
     <button
       type="button"
@@ -362,6 +374,26 @@
     text-decoration-thickness: 1px;
   }
 
+  /* The space above a heading is a border, because dragging and scroll anchoring do not measure margins. */
+  .row.heading {
+    grid-template-columns: 1.5rem 1.875rem minmax(0, 1fr) auto 1.75rem var(--slot);
+    border-top: var(--s3) solid transparent;
+    border-top-left-radius: var(--r2) calc(var(--r2) + var(--s3));
+    border-top-right-radius: var(--r2) calc(var(--r2) + var(--s3));
+  }
+  .row.heading:not(.dragged) {
+    background-clip: padding-box !important;
+  }
+  .row.heading.editing {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .heading .text {
+    font-weight: 620;
+  }
+  .heading .more {
+    grid-area: 1 / 5;
+  }
+
   /* Another user is editing this item. */
   .theirs:not(.done) .text > span {
     text-decoration: underline dashed 1.5px var(--hue);
@@ -425,6 +457,13 @@
     .row {
       grid-template-columns: 52px minmax(0, 1fr) var(--slot);
       border-radius: 0;
+    }
+    .row.heading {
+      grid-template-columns: 52px minmax(0, 1fr) auto;
+      border-radius: 0;
+    }
+    .row.heading::after {
+      inset-inline-start: 0;
     }
     .row:hover {
       --ground: var(--paper);
@@ -493,6 +532,9 @@
     :is(.grip, .more, .take)::before {
       background: ButtonText;
     }
+    .row.heading {
+      border-color: Canvas;
+    }
     .check i {
       border-color: CanvasText;
     }
@@ -509,6 +551,18 @@
       background: none;
       box-shadow: none !important;
       break-inside: avoid;
+    }
+    .row.heading {
+      grid-template-columns: 0 minmax(0, 1fr) auto;
+      border-bottom: 1px solid #000;
+      border-radius: 0;
+      break-after: avoid;
+    }
+    .heading .check {
+      visibility: hidden;
+    }
+    .heading .text {
+      padding-inline-start: 0;
     }
     .grip,
     .more,

@@ -5,7 +5,8 @@
 import { rowElement, rowOf } from './steady-order.svelte.ts'
 import { DropGap } from './drop-gap.ts'
 import type { Controls } from '../list/controls.svelte.ts'
-import { predecessor } from './order.ts'
+import { dropTarget } from './moves.ts'
+import { headingOf, movedWith } from './sections.ts'
 import type { ItemId } from '../../view.ts'
 
 const LONG_PRESS_MS = 300
@@ -91,7 +92,7 @@ export class Drag {
     const item = rowOf(target)
     if (item === null || event.button !== 0 || this.#pointer !== null || !event.isPrimary) return
     const byGrip = target.closest('.grip') !== null
-    const byFinger = event.pointerType === 'touch' && target.closest('button, textarea') === null
+    const byFinger = event.pointerType === 'touch' && target.closest('button:not([data-fold]), textarea') === null
     if (!byGrip && !byFinger) return
     if (this.#rows?.closest('[data-locked]') != null) return
     this.#pointer = { id: event.pointerId, item, byGrip }
@@ -113,7 +114,7 @@ export class Drag {
     const row = this.#pointer === null || this.#rows === null ? null : rowElement(this.#rows, this.#pointer.item)
     if (this.#pointer === null || row === null) return
     this.#controls.finishEditing()
-    this.#gap = new DropGap(this.#rows!, row)
+    this.#gap = new DropGap(this.#rows!, row, new Set(movedWith(this.#controls.visible, this.#pointer.item).map(({ id }) => id)))
     this.#controls.order.dragging = true
     this.#controls.current = this.#pointer.item
     this.id = this.#pointer.item
@@ -134,18 +135,14 @@ export class Drag {
     const over = this.#gap.at(y)
     // The pointer is over rows that are not rendered yet.
     if (over === null) return
-    const below = y > (over.top + over.bottom) / 2
-    this.#after = this.#dropTarget(id, over.id, below)
-    this.dropGap = this.#gap.open(this.#after === undefined ? null : below ? over.bottom : over.top)
-  }
-
-  /** The item that a drop above or below `over` would follow. Undefined if the row would not move. */
-  #dropTarget(id: ItemId, over: ItemId, below: boolean): ItemId | null | undefined {
-    const all = this.#controls.siblings(id, this.#controls.order.shown)
-    const visibleIds = this.#controls.siblings(id, this.#controls.visible).map((item) => item.id)
-    const [from, to] = [visibleIds.indexOf(id), visibleIds.indexOf(over)]
-    if (to < 0 || to === from || to === (below ? from - 1 : from + 1)) return undefined
-    return below ? over : predecessor(all, over)
+    const row = this.#controls.item(id)
+    const to = this.#controls.positionOf(over.id)
+    const drop = row === undefined ? null : dropTarget(this.#controls.arrangementFor(row), row, to, y > (over.top + over.bottom) / 2)
+    this.#after = drop?.after
+    if (drop === null) this.dropGap = this.#gap.open(null)
+    else if (drop.gap === to || drop.gap === to + 1) this.dropGap = this.#gap.open(drop.gap === to ? over.top : over.bottom)
+    // A row that is not rendered is far from the viewport, so the list's edge on that side can stand in for it.
+    else this.dropGap = this.#gap.open(this.#gap.topOf(this.#controls.visible[drop.gap]?.id) ?? (drop.gap > to ? list.bottom : list.top))
   }
 
   #scrollNearEdges(): void {
@@ -177,6 +174,8 @@ export class Drag {
     }
     this.#controls.order.dropped = id
     this.#controls.move(id, this.#after)
+    // An item that was dropped into a folded section leaves the focus to its heading.
+    if (this.#controls.positionOf(id) < 0) this.#controls.focus(headingOf(this.#controls.order.shown, id)?.id ?? id)
   }
 
   #releasePointer(): void {

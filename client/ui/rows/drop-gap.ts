@@ -1,5 +1,6 @@
 /** Opens a gap at a dragged row's drop position by shifting the other rows. Each row's position is measured once, before it is shifted. */
 import { reducedMotion } from '../browser/clipboard-and-files.ts'
+import { rowElement } from './steady-order.svelte.ts'
 import type { ItemId } from '../../view.ts'
 
 interface RowPlace {
@@ -20,10 +21,12 @@ export interface MeasuredRow {
 export class DropGap {
   readonly #rows: HTMLElement
   readonly #dragged: HTMLElement
+  readonly #moving: ReadonlySet<ItemId>
   readonly #places = new Map<HTMLElement, RowPlace>()
 
-  /** `own`: the row that will be dragged. */
-  constructor(rows: HTMLElement, own: HTMLElement) {
+  /** `own`: the row that will be dragged. `moving`: the rows that will follow it when it is dropped, which are dimmed. */
+  constructor(rows: HTMLElement, own: HTMLElement, moving: ReadonlySet<ItemId>) {
+    this.#moving = moving
     this.#rows = rows
     this.#dragged = own
     for (const _ of this.#visibleRows()); // Measures the rows.
@@ -32,6 +35,12 @@ export class DropGap {
   /** The dragged row's unshifted position, in px from the top of the window. */
   get origin(): number {
     return this.#measure(this.#dragged).top
+  }
+
+  /** A row's unshifted position, in px from the top of the window. Null if it is not rendered. */
+  topOf(id: ItemId | undefined): number | null {
+    const element = id === undefined ? null : rowElement(this.#rows, id)
+    return element === null ? null : this.#measure(element).top
   }
 
   /** The row whose unshifted position contains `y`. */
@@ -47,8 +56,9 @@ export class DropGap {
   open(landing: number | null): { readonly top: number; readonly height: number } {
     const { top: own, bottom } = this.#measure(this.#dragged)
     const height = bottom - own
-    for (const { element, top } of this.#visibleRows()) {
+    for (const { id, element, top } of this.#visibleRows()) {
       if (element === this.#dragged) continue
+      if (this.#moving.has(id)) element.style.opacity = '0.4'
       const isPassed = landing !== null && (top > own ? top < landing - 1 : top >= landing - 1)
       element.style.transition = reducedMotion.matches ? '' : 'translate var(--move) var(--ease)'
       element.style.translate = isPassed ? `0 ${top > own ? -height : height}px` : ''
@@ -61,6 +71,7 @@ export class DropGap {
     for (const { style } of this.#places.keys()) {
       style.transition = ''
       style.translate = ''
+      style.opacity = ''
     }
   }
 

@@ -2,7 +2,7 @@
  * Animates list changes. Moved rows slide to their new position, rows that others added or deleted fade, and the anchor row keeps its
  * position on screen.
  */
-import { rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
+import { FOCUS_TARGET, rowElement, rowOf, rowsBelow } from './steady-order.svelte.ts'
 import { reducedMotion } from '../browser/clipboard-and-files.ts'
 import type { ItemId } from '../../view.ts'
 
@@ -91,7 +91,7 @@ export function animateChange(before: RowPositions, moves: boolean, keepsAnchor:
 function keepFocus({ rows, focus }: RowPositions): void {
   if (focus === null || (document.activeElement ?? document.body) !== document.body) return
   const { row, caret } = focus
-  const selector = focus.element instanceof HTMLTextAreaElement ? 'textarea' : 'input[type=checkbox]'
+  const selector = focus.element instanceof HTMLTextAreaElement ? 'textarea' : FOCUS_TARGET
   // A draft row has no item id.
   const recreated = row === null ? rows.querySelector('[data-draft]') : rowElement(rows, row)
   const element = focus.element.isConnected ? focus.element : recreated?.querySelector<HTMLElement>(selector)

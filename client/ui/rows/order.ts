@@ -1,6 +1,7 @@
 /** Pure functions for reordering items, and for deferring order changes on screen. */
 import type { Destination } from '../list/keys.ts'
 import { diffRows } from './diff.ts'
+import { movedWith } from './sections.ts'
 import { clean, linesIn } from '../../text/clean.ts'
 import type { Item, ItemId, NewItem } from '../../view.ts'
 
@@ -31,12 +32,13 @@ export function nearestRemaining(before: readonly { readonly id: ItemId }[], id:
   return (before.slice(at + 1).find((row) => stays(row.id)) ?? before.slice(0, at).findLast((row) => stays(row.id)))?.id ?? null
 }
 
+/** Moves an item, or a heading with its items. */
 export function moved(all: readonly Item[], id: ItemId, after: ItemId | null): readonly Item[] {
-  const item = all.find((one) => one.id === id)
-  if (item === undefined || after === id) return all
-  const rest = all.filter((one) => one.id !== id)
+  const rows = movedWith(all, id)
+  if (rows.length === 0 || rows.some((row) => row.id === after)) return all
+  const rest = all.toSpliced(all.indexOf(rows[0]!), rows.length)
   const at = after === null ? 0 : rest.findIndex((one) => one.id === after) + 1
-  return [...rest.slice(0, at), item, ...rest.slice(at)]
+  return [...rest.slice(0, at), ...rows, ...rest.slice(at)]
 }
 
 /** The items of `shown` in their order, updated with the values from `next`. */

@@ -7,7 +7,7 @@ import { tick } from 'svelte'
 import { isInViewport } from '../browser/focus-recovery.ts'
 import { diffRows } from './diff.ts'
 import { ItemIndex } from '../list/item-index.ts'
-import { heldBack, inPlace, moved, shiftOf } from './order.ts'
+import { heldBack, inPlace, shiftOf } from './order.ts'
 import type { Item, ItemId } from '../../view.ts'
 
 const POINTER_IDLE_MS = 600
@@ -87,9 +87,9 @@ export class SteadyOrder {
   }
 
   /** Shows a move before the view has it, so that a dropped row does not jump back for a frame. */
-  move(id: ItemId, after: ItemId | null): void {
+  showMove(next: readonly Item[]): void {
     this.#isOwnChange = true
-    this.shown = moved(this.shown, id, after)
+    this.shown = next
   }
 
   set dragging(on: boolean) {
@@ -212,15 +212,18 @@ export class SteadyOrder {
   }
 }
 
-/** After the next render, focuses this item's checkbox, or for null the add box. If the row is gone by then, focus recovery takes over. */
+/** After the next render, focuses this row, or for null the add box. If the row is gone by then, focus recovery takes over. */
 export async function focusOn(id: ItemId | null): Promise<void> {
   await tick()
-  const place = id === null ? document.querySelector<HTMLElement>('[data-add]') : checkboxOf(id)
+  const place = id === null ? document.querySelector<HTMLElement>('[data-add]') : focusTargetOf(id)
   place?.focus()
 }
 
-export function checkboxOf(id: ItemId | null): HTMLElement | null {
-  return id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"] input[type=checkbox]`)
+/** The element that has the focus for its row: an item's checkbox, or a heading's fold button. */
+export const FOCUS_TARGET = ':is(input[type=checkbox], [data-fold])'
+
+export function focusTargetOf(id: ItemId | null): HTMLElement | null {
+  return id === null ? null : document.querySelector<HTMLElement>(`[data-item="${CSS.escape(id)}"] ${FOCUS_TARGET}`)
 }
 
 export function rowElement(rows: HTMLElement, id: ItemId): HTMLElement | null {

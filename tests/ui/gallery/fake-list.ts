@@ -17,6 +17,7 @@ import type {
   Action,
 } from '../../../client/view.ts'
 import { endOfSection } from '../../../client/ui/list/placement.ts'
+import { moved } from '../../../client/ui/rows/order.ts'
 import { clusterOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
@@ -75,6 +76,8 @@ export class FakeList {
         })
       case 'move':
         return this.#editItem(action.id, (item) => item, moving(action.id, action.after))
+      case 'convert':
+        return this.#editItem(action.id, (item) => converted(item, action.heading))
       case 'delete':
         return this.#delete(action.id)
       case 'bring-back': {
@@ -119,6 +122,8 @@ export class FakeList {
         return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
       case 'end-lab':
         return this.#view({ notices: this.#list.view.notices.filter(({ is }) => is !== 'lab') })
+      case 'sort':
+      case 'clear-suggestions':
       case 'forget':
       case 'create':
       case 'create-all':
@@ -295,11 +300,12 @@ export class FakeList {
 }
 
 export function moving(id: ItemId, after: ItemId | null): Change {
-  return (items) => {
-    const rest = items.filter((item) => item.id !== id)
-    const at = after === null ? 0 : rest.findIndex((item) => item.id === after) + 1
-    return [...rest.slice(0, at), ...items.filter((item) => item.id === id), ...rest.slice(at)]
-  }
+  return (items) => moved(items, id, after)
+}
+
+function converted(item: Item, heading: boolean): Item {
+  const { heading: _, ...plain } = withoutHolder(item)
+  return { ...plain, done: false, ...(heading && { heading }) }
 }
 
 function withoutHolder(item: Item): Item {

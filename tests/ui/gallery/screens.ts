@@ -46,6 +46,37 @@ export function items(standings: { readonly [at: number]: ItemStatus } = {}): re
   }))
 }
 
+const SHOPPING = [
+  'Birthday candles',
+  '#Fruit and vegetables',
+  '+Bananas',
+  'Tomatoes, on the vine',
+  'Lemons × 3',
+  '#Dairy',
+  'Oat milk',
+  '+Butter',
+  'Greek yoghurt',
+  '#Bakery',
+  'Sourdough loaf',
+  '+Croissants × 4',
+  '#Household',
+]
+
+/** A list with sections. A row's id is the first word of its text. */
+function shopping(): readonly Item[] {
+  return SHOPPING.map((line) => {
+    const text = line.replace(/^[+#]/, '')
+    return {
+      id: /\w+/.exec(text)![0],
+      text,
+      revision: 1,
+      done: line[0] === '+',
+      standing: AGREED,
+      ...(line[0] === '#' && { heading: true }),
+    }
+  })
+}
+
 export function heldBy(by: Person, me = false, more: Partial<Holder> = {}): Holder {
   return { take: `${by.name}.1`, by, me, asked: false, wasFirst: false, ...more }
 }
@@ -178,6 +209,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   first: () => front([]),
   problem: () => front(SUMMARIES, 'not-a-link'),
   list: () => list({ list: here(items({ 7: pending(1, 160) })) }),
+  sections: () => list({ list: here(shopping(), 'Groceries') }),
   late: () => list({ list: here(items({ 7: pending(1), 8: pending(2) })) }),
   refused: () => list({ list: here(items({ 0: refused('deleted'), 5: refused('gone'), 7: refused('full'), 8: refused('too-long') })) }),
   replaced: () =>
