@@ -13,6 +13,7 @@ const revision = fc.integer({ min: 1, max: 4 })
 
 const add = fc.record({ type: fc.constant('add' as const), after, text })
 
+/** The commands of levels 1 to 4. */
 export const anyCommand: fc.Arbitrary<Command> = fc
   .oneof(
     { weight: 5, arbitrary: add },
@@ -30,6 +31,21 @@ export const anyCommand: fc.Arbitrary<Command> = fc
     },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('rename' as const), name: text, back }) },
     { weight: 1, arbitrary: fc.record({ type: fc.constant('skip' as const) }) },
+  )
+  .map(withoutUndefined)
+
+const flag = fc.constantFrom(undefined, true)
+const section = fc.oneof(id, fc.constantFrom(undefined, null))
+
+/** Also has what level 6 added. Its sorts list no item, because only `sortCommand` can compute keys. */
+export const anyLevel6Command: fc.Arbitrary<Command> = fc
+  .oneof(
+    { weight: 10, arbitrary: anyCommand },
+    { weight: 5, arbitrary: fc.record({ type: fc.constant('add'), after, text, heading: flag, section, cleared: flag }) },
+    { weight: 4, arbitrary: fc.record({ type: fc.constant('move'), id, after, section, back }) },
+    { weight: 3, arbitrary: fc.record({ type: fc.constant('convert'), id, heading: fc.boolean(), wasDone: flag, wasTaken: flag, back }) },
+    { weight: 1, arbitrary: fc.record({ type: fc.constant('sort'), salt: fc.nat(), keys: fc.constant(new Uint8Array()), back }) },
+    { weight: 1, arbitrary: fc.record({ type: fc.constant('clear') }) },
   )
   .map(withoutUndefined)
 

@@ -30,7 +30,9 @@ export interface Golden {
 
 const UNHASHED = { every: Infinity, hash: () => new Uint8Array() }
 const pack = (value: unknown) => new TextEncoder().encode(JSON.stringify(value))
-const unpack = (bytes: Uint8Array) => ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes)) as unknown }) as const
+/** Rows have the keys of a sort as an array of numbers. */
+const revive = (field: string, value: unknown): unknown => (field === 'keys' ? Uint8Array.from(value as readonly number[]) : value)
+const unpack = (bytes: Uint8Array) => ({ ok: true, value: JSON.parse(new TextDecoder().decode(bytes), revive) as unknown }) as const
 
 /** The hashes of these rows, taken after each of these numbers of rows. */
 export function hash(level: number, rows: readonly Row[], counts: readonly number[]): Golden['hashes'] {

@@ -8,9 +8,10 @@ import { inverse } from '../../shared/list/undo.ts'
 import type { Command } from '../../shared/list/commands.ts'
 import { conditionOf } from '../../shared/list/conditions.ts'
 import { List } from '../../shared/list/list.ts'
+import { sortCommand } from '../../shared/list/sort.ts'
 import { SESSIONS as SESSION_LIMITS } from '../../shared/limits.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
-import { anyPlainCommand, SESSIONS } from './arbitrary.ts'
+import { anyLevel6Command, anyPlainCommand, SESSIONS } from './arbitrary.ts'
 import { BOTH_STAY, LATER_STANDS } from './text-merge-cases.ts'
 import { hash } from './golden.ts'
 import type { Golden, Row } from './golden.ts'
@@ -24,6 +25,7 @@ const rows = [
   ...handwrittenRows(),
   ...(level >= 3 ? [...unionRows(), ...mergeRows()] : []),
   ...(level >= 5 ? [...conditionRows(), ...conflictRows()] : []),
+  ...(level >= 6 ? sectionRows() : []),
   ...randomRows(),
   ...limitRows(),
   ...(level >= 2 ? expiryRows() : []),
@@ -145,6 +147,24 @@ function conflictRows(): readonly Row[] {
     union([conflict('b', ['ann']), conflict('f', ['ann'], ['chi']), conflict('f', ['ben'])], ['d', 'g']),
   ]
   return commands.map((command, at) => ['cora', at + 1, at, command])
+}
+
+/** From level 6 on: random commands on headings and sections, with undos, and with sorts that were computed some commands earlier. */
+function sectionRows(): readonly Row[] {
+  const list = new List()
+  let sort: Command | null = null
+  let undo: Command | null = null
+  return fc.sample(anyLevel6Command, { seed: 6, numRuns: 300 }).map((random, at): Row => {
+    // All commands are from one session, and refer to its items.
+    const own = JSON.parse(JSON.stringify(random).replace(/"(ada|ben|chi)\./g, '"sol.')) as Command
+    const plain: Command = at < 14 ? { type: 'add', after: 'end', text: `${(at * 5) % 14}`, ...(at % 4 === 2 && { heading: true }) } : own
+    if (at % 20 === 15) sort = sortCommand(list, (one, other) => (one.text.length - other.text.length || one.id.length - other.id.length) * (at % 40 < 20 ? 1 : -1))
+    const chosen = (at % 20 === 19 ? sort : at > 14 && at % 8 === 4 ? undo : null) ?? plain
+    const command: Command = chosen.type === 'sort' && !(chosen.keys instanceof Uint8Array) ? { type: 'skip' } : chosen
+    undo = inverse(list, command, `sol.${at + 1}`)
+    list.apply(level, command, { id: `sol.${at + 1}` })
+    return ['sol', at + 1, at, command.type === 'sort' ? { ...command, keys: [...command.keys] } : command]
+  })
 }
 
 /** Random edits, undos and duplicates by three users. The rows are stored, not the seed. */

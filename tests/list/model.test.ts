@@ -4,7 +4,7 @@ import type { Command } from '../../shared/list/commands.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { List } from '../../shared/list/list.ts'
 import { restore, snapshot } from '../../shared/list/snapshot.ts'
-import { anyCommand, SESSIONS } from './arbitrary.ts'
+import { anyLevel6Command, SESSIONS } from './arbitrary.ts'
 import { Naive } from './naive.ts'
 
 /** Small limits, so that random commands reach them. */
@@ -13,6 +13,7 @@ vi.mock('../../shared/limits.ts', () => ({
   TAKE_LEVEL: 4,
   PAST_LEVEL: 4,
   CONDITION_LEVEL: 5,
+  SECTION_LEVEL: 6,
   LIMITS: { items: 5, tombstones: 3, itemText: 5, listName: 5, historyEvents: 6, pastText: 60 },
 }))
 
@@ -24,7 +25,7 @@ function expectSame(got: unknown, wanted: unknown): void {
 /** `aim` is the index of an existing item to which the command is redirected. Null leaves the command as it is. */
 const turn = fc.record({
   session: fc.constantFrom(...SESSIONS),
-  command: anyCommand,
+  command: anyLevel6Command,
   aim: fc.option(fc.nat({ max: 11 }), { freq: 4 }),
 })
 const log = fc.array(turn, { maxLength: 60, size: 'max' })
@@ -57,7 +58,7 @@ describe('List compared with the reference implementation', () => {
         const list = new List()
         const naive = new Naive(LIMITS)
         for (const { id, command, expected } of withExpected(turns, naive)) {
-          const result = list.apply(4, command, { id })
+          const result = list.apply(6, command, { id })
           if (!result.ok) reasons.add(result.reason)
           expectSame(result, expected)
           expectSame(list.view(), { name: naive.name, items: naive.items })
@@ -65,7 +66,7 @@ describe('List compared with the reference implementation', () => {
         }
         expect(snapshot(list).items.map(([id]) => id)).toEqual(naive.rows.map((row) => row.id))
         expect(list.namedBy).toBe(naive.namedBy)
-        for (const row of naive.rows) expect(list.order.find(row.id)?.setBy).toEqual(row.by)
+        for (const row of naive.rows) expect(list.order.find(row.id)).toMatchObject({ setBy: row.by, cleared: row.cleared, lastSection: row.lastSection })
       }),
       { numRuns: 500, seed: 7 },
     )
@@ -77,7 +78,7 @@ describe('List compared with the reference implementation', () => {
       fc.property(log, (turns) => {
         const list = new List()
         for (const { id, command } of withExpected(turns)) {
-          list.apply(4, command, { id })
+          list.apply(6, command, { id })
           const forwards: string[] = []
           for (let slot = list.order.first; slot !== null; slot = slot.next) forwards.push(slot.item.id)
           const backwards: string[] = []
@@ -99,7 +100,7 @@ describe('List compared with the reference implementation', () => {
         for (const { id, command } of withExpected(turns)) {
           if (count === at) other = restore(JSON.parse(JSON.stringify(snapshot(other))))!
           count += 1
-          expectSame(other.apply(4, command, { id }), list.apply(4, command, { id }))
+          expectSame(other.apply(6, command, { id }), list.apply(6, command, { id }))
         }
         expect(JSON.stringify(snapshot(other))).toBe(JSON.stringify(snapshot(list)))
         expect(other.view()).toEqual(list.view())
@@ -117,7 +118,7 @@ describe('List compared with the reference implementation', () => {
           if (clones && branches.length < 5) branches.push({ list: list.clone(), naive: naive.clone() })
           const id = `${session}.${at + 1}`
           const aimed = aim === null ? command : naive.aim(command, aim)
-          expectSame(list.apply(4, aimed, { id }), naive.apply(aimed, id))
+          expectSame(list.apply(6, aimed, { id }), naive.apply(aimed, id))
         })
         for (const { list, naive } of branches) {
           expectSame(list.view(), { name: naive.name, items: naive.items })

@@ -14,6 +14,9 @@ interface Row {
   text: string
   revision: number
   done: boolean
+  heading: boolean
+  cleared: boolean
+  lastSection: string | null
   /** The serial number of the deletion. Null if the item is not deleted. */
   deletedAt: number | null
   /** The id of the take command that holds the item. */
@@ -24,6 +27,7 @@ interface Row {
 export class Naive {
   name = ''
   namedBy: string | null = null
+  sortedBy: string | null = null
   rows: Row[] = []
   #deletions = 0
   readonly #limits: NaiveLimits
@@ -34,13 +38,14 @@ export class Naive {
 
   get items() {
     const rows = this.rows.filter((row) => row.deletedAt === null)
-    return rows.map(({ id, text, revision, done, holder }) => ({ id, text, revision, done, ...(holder !== null && { holder }) }))
+    return rows.map(({ id, text, revision, done, holder, heading }) => ({ id, text, revision, done, ...(holder !== null && { holder }), ...(heading && { heading }) }))
   }
 
   clone(): Naive {
     const clone = new Naive(this.#limits)
     clone.name = this.name
     clone.namedBy = this.namedBy
+    clone.sortedBy = this.sortedBy
     clone.rows = structuredClone(this.rows)
     clone.#deletions = this.#deletions
     return clone
@@ -64,11 +69,23 @@ export class Naive {
       this.name = command.name
       return { ok: true, id: null, revision: null, overwrote: false }
     }
+    if (command.type === 'sort' || command.type === 'clear') {
+      if (command.type === 'clear') for (const row of this.rows) row.cleared = true
+      else if (command.back) this.sortedBy = command.back.to ?? id
+      return { ok: true, id: null, revision: null, overwrote: false }
+    }
     let overwrote = false
     if (command.type === 'add') {
       const by = { text: id, done: id, place: id, presence: id, holder: id }
       const row = { id, text: command.text, revision: 1, done: false, deletedAt: null, holder: null, by }
-      this.rows.splice(this.#place(command.after), 0, row)
+      this.rows.splice(this.#place(command), 0, { ...row, heading: !!command.heading, cleared: !!command.cleared, lastSection: null })
+    } else if (command.type === 'convert') {
+      const row = this.#row(command.id)!
+      const changes = row.heading !== command.heading
+      this.#mark(row, 'done', changes, command, id)
+      if (changes) row.holder = !command.heading && command.wasTaken && row.by.holder !== row.id ? row.by.holder : null
+      if (changes || command.back) row.done = !command.heading && !!command.wasDone
+      row.heading = command.heading
     } else if (command.type === 'edit') {
       const row = this.#row(command.id)!
       const { text, isConflict } = this.#merged(command)
@@ -89,16 +106,17 @@ export class Naive {
     } else if (command.type === 'move') {
       const row = this.#row(command.id)!
       const before = this.rows.map((one) => one.id).join()
-      if (command.after !== command.id) {
-        this.rows = this.rows.filter((one) => one !== row)
-        this.rows.splice(this.#place(command.after), 0, row)
-      }
+      const moved = row.heading ? this.rows.filter((one) => this.#sectionOf(one) === row.id) : [row]
+      const at = row.heading ? this.#endOf(this.#sectionOf(this.rows[this.#place(command) - 1])) : this.#place(command)
+      const others = (rows: Row[]) => rows.filter((one) => !moved.includes(one))
+      this.rows = [...others(this.rows.slice(0, at)), ...moved, ...others(this.rows.slice(at))]
       this.#mark(row, 'place', this.rows.map((one) => one.id).join() !== before, command, id)
     } else if (command.type === 'delete' || command.type === 'restore') {
       const row = this.#row(command.id)!
       const changes = (command.type === 'delete') === (row.deletedAt === null)
       this.#mark(row, 'presence', changes, command, id)
       if (changes) row.deletedAt = command.type === 'delete' ? (this.#deletions += 1) : null
+      if (changes) row.lastSection = command.type === 'delete' && !row.heading ? this.#sectionOf(row) : null
       const tombstones = this.rows.filter((one) => one.deletedAt !== null).sort((a, b) => a.deletedAt! - b.deletedAt!)
       const dropped = tombstones.slice(0, Math.max(0, tombstones.length - this.#limits.tombstones))
       this.rows = this.rows.filter((one) => !dropped.includes(one))
@@ -112,10 +130,11 @@ export class Naive {
     if (command.type === 'skip') return 'skipped'
     const row = 'id' in command ? this.#row(command.id) : undefined
     if ('id' in command && !row) return 'gone'
-    if (row && row.deletedAt !== null && ['edit', 'check', 'move', 'take'].includes(command.type)) return 'deleted'
+    if (row && row.deletedAt !== null && ['edit', 'check', 'move', 'take', 'convert'].includes(command.type)) return 'deleted'
     if ('text' in command && command.text.length > this.#limits.itemText) return 'too-long'
     if ('name' in command && command.name.length > this.#limits.listName) return 'too-long'
-    if ('after' in command && command.after !== null && command.after !== 'end' && !this.#row(command.after)) return 'gone'
+    if ('after' in command && this.#place(command) < 0) return 'gone'
+    if (row?.heading && ((command.type === 'check' && command.done) || (command.type === 'take' && command.taken))) return 'changed'
     if (command.type === 'edit' && command.was !== undefined) {
       const { text, isConflict } = this.#merged(command)
       return command.back && isConflict ? 'changed' : text.length > this.#limits.itemText ? 'too-long' : null
@@ -134,8 +153,9 @@ export class Naive {
 
   #setter(command: Command): string | null {
     if (command.type === 'rename') return this.namedBy
-    if (command.type === 'add' || command.type === 'skip') return null
-    const what = { edit: 'text', check: 'done', move: 'place', delete: 'presence', restore: 'presence', take: 'holder' } as const
+    if (command.type === 'sort') return this.sortedBy
+    if (!('id' in command)) return null
+    const what = { edit: 'text', check: 'done', convert: 'done', move: 'place', delete: 'presence', restore: 'presence', take: 'holder' } as const
     return this.#row(command.id)?.by[what[command.type]] ?? null
   }
 
@@ -143,8 +163,21 @@ export class Naive {
     return this.rows.find((row) => row.id === id)
   }
 
-  #place(after: string | null): number {
-    return after === null ? 0 : after === 'end' ? this.rows.length : this.rows.findIndex((row) => row.id === after) + 1
+  /** The index at which to insert. Negative if the anchor is unknown. */
+  #place({ after, section }: { after: string | null; section?: string | null }): number {
+    const at = after === null ? 0 : after === 'end' ? this.rows.length : this.rows.findIndex((row) => row.id === after) + 1 || -1
+    if (section === undefined || (section !== null && !this.#row(section))) return at
+    const wanted = section === null ? null : this.#sectionOf(this.#row(section))
+    return at >= 0 && this.#sectionOf(this.rows[at - 1]) === wanted ? at : this.#endOf(wanted)
+  }
+
+  #sectionOf(row: Row | undefined): string | null {
+    const above = row ? this.rows.slice(0, this.rows.indexOf(row) + 1) : []
+    return above.findLast((one) => one.heading && one.deletedAt === null)?.id ?? null
+  }
+
+  #endOf(section: string | null): number {
+    return this.rows.findLastIndex((row) => this.#sectionOf(row) === section) + 1
   }
 
   #mark(row: Row, what: keyof Row['by'], changes: boolean, command: object & { back?: Back }, id: string): void {

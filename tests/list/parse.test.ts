@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { CONDITION_LEVEL, LEVELS, PAST_LEVEL, TAKE_LEVEL, UNION_LEVEL } from '../../shared/limits.ts'
 import { commandId, COMMANDS, forLevel } from '../../shared/list/commands.ts'
 import { parseCommand } from '../../shared/list/parse.ts'
-import { anyCommand } from './arbitrary.ts'
+import { anyLevel6Command } from './arbitrary.ts'
 
 const malformed = (field: string) => ({ ok: false, error: { type: 'malformed', field } })
 const unknown = (got: string) => ({ ok: false, error: { type: 'unknown-command', got } })
@@ -12,7 +12,7 @@ describe('parseCommand', () => {
   test('parseCommand returns an equal copy of every valid command', () => {
     const types = new Set<string>()
     fc.assert(
-      fc.property(anyCommand, (command) => {
+      fc.property(anyLevel6Command, (command) => {
         types.add(command.type)
         const parsed = parseCommand(structuredClone(command), LEVELS.max)
         expect(parsed).toEqual({ ok: true, value: command })
@@ -47,6 +47,11 @@ describe('parseCommand', () => {
     [{ type: 'rename' }, 'name'],
     [{ type: 'take', id: 'a.1', from: null }, 'taken'],
     [{ type: 'take', id: 'a.1', taken: true }, 'from'],
+    [{ type: 'add', after: null, text: '', heading: false }, 'heading'],
+    [{ type: 'add', after: null, text: '', section: 'end' }, 'section'],
+    [{ type: 'convert', id: 'a.1' }, 'heading'],
+    [{ type: 'sort', salt: 0, keys: [1, 2, 3] }, 'keys'],
+    [{ type: 'sort', salt: 0, keys: Uint8Array.of(1, 2) }, 'keys'],
     [{ type: 'skip', at: 1.5 }, 'at'],
     [{ type: 'skip', if: { id: 'a.1', textHash: 1 } }, 'if'],
     [{ type: 'skip', if: [{ id: 'a.1', textHash: 'milk' }] }, 'if'],
@@ -74,6 +79,12 @@ describe('parseCommand', () => {
     const timed = { ...edit, at: 29_000_000 }
     expect(parseCommand(timed, PAST_LEVEL - 1)).toEqual(unknown('edit.at'))
     expect([forLevel(PAST_LEVEL - 1, timed), forLevel(PAST_LEVEL, timed)]).toEqual([edit, timed])
+  })
+
+  test('C32: a heading is unknown below level 6, and forLevel never turns it into an item', () => {
+    const command = { type: 'add', after: null, text: 'Dairy', heading: true } as const
+    expect(parseCommand(command, CONDITION_LEVEL)).toEqual(unknown('add.heading'))
+    expect(forLevel(PAST_LEVEL, command)).toEqual(command)
   })
 
   test('C31: conditions are unknown below level 5, but forLevel never drops them', () => {
