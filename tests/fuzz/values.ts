@@ -20,7 +20,7 @@ export function any<T>(format: Format<T>, prng: Prng): T {
 
 /** Custom generators, for formats that are hand-written or that reject most random values. */
 const CUSTOM = new Map<Format<unknown>, (prng: Prng) => unknown>([
-  [command, anyLevel6Command],
+  [command, anyCommand],
   [levels, anyLevels],
   [configuration, anyConfiguration],
   [MESSAGES.AppendEntries, anyAppend],
@@ -112,7 +112,7 @@ function number(prng: Prng, most = UINT_MAX): number {
 const millis = (prng: Prng): number => (bool(prng) ? number(prng) : prng.next() * 1e9)
 const bool = (prng: Prng): boolean => prng.below(2) === 0
 
-function anyLevel6Command(prng: Prng): Command {
+function anyCommand(prng: Prng): Command {
   const seq = 1 + number(prng, UINT_MAX - 1)
   return { header: { session: anyId(prng), seq, settled: Math.max(0, seq - 1 - prng.below(4)) }, bytes: prng.bytes(prng.below(20)) }
 }
@@ -140,7 +140,7 @@ function anyBody(prng: Prng): Body {
     case 3:
       return { type: 'configuration', configuration: anyConfiguration(prng) }
     default:
-      return { type: 'command', command: anyLevel6Command(prng) }
+      return { type: 'command', command: anyCommand(prng) }
   }
 }
 
