@@ -4,7 +4,6 @@ import { HostedReplica, type AppliedEntry, type OnDemand, type ReplicaSettings }
 import { CONDITION_LEVEL, CONFLICT_LEVEL, LIMITS, SECTION_LEVEL } from '../limits.ts'
 import {
   commandId,
-  END,
   forLevel,
   itemsOf,
   levelOf,
@@ -222,8 +221,8 @@ function withoutSections(command: Command): Command {
     return withoutSections({ ...item, text: headingAsText(item.text) })
   }
   if (command.type !== 'add' && command.type !== 'move') return command
-  const { section, ...rest } = command
-  return section !== null && rest.after === section ? { ...rest, after: END } : rest
+  const { section: _, ...rest } = command
+  return rest
 }
 
 interface Before {

@@ -62,16 +62,12 @@ type Untimed =
       readonly back?: Back
     }
   | { readonly type: 'check'; readonly id: ItemId; readonly done: boolean; readonly back?: Back }
-  /**
-   * A heading moves with its section, to the end of the section that contains the anchor, so no item changes section. With `alone`, which
-   * unions use, it moves like an item.
-   */
+  /** A heading moves with its section, to the end of the section that contains the anchor, so no item changes section. */
   | {
       readonly type: 'move'
       readonly id: ItemId
       readonly after: Anchor
       readonly section?: Section
-      readonly alone?: true
       readonly back?: Back
     }
   /**
@@ -88,7 +84,7 @@ type Untimed =
     }
   /** Reorders items within their sections. See sort.ts. */
   | { readonly type: 'sort'; readonly salt: number; readonly keys: Uint8Array; readonly back?: Back }
-  /** Excludes all items that the list has, including deleted ones, from suggestions. It cannot be undone. */
+  /** Excludes all items that the list has, including deleted ones, from suggestions until they are unticked. It cannot be undone. */
   | { readonly type: 'clear' }
   /** `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. */
   | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true }
@@ -135,8 +131,8 @@ export const COMMANDS = {
   move: {
     since: 1,
     sets: 'place',
-    fields: ['id', 'after', 'section', 'alone', 'back'],
-    later: { section: SECTION_LEVEL, alone: SECTION_LEVEL },
+    fields: ['id', 'after', 'section', 'back'],
+    later: { section: SECTION_LEVEL },
   },
   convert: { since: SECTION_LEVEL, sets: 'done', fields: ['id', 'heading', 'wasDone', 'wasTaken', 'back'] },
   sort: { since: SECTION_LEVEL, sets: 'order', fields: ['salt', 'keys', 'back'] },

@@ -309,6 +309,8 @@ export class List {
     if (hasChanged(slot, command) || (done && slot.item.heading)) return refused('changed')
     const changes = done !== slot.item.done
     if (changes) this.#replace(slot, { ...slot.item, done })
+    // Unticking puts an item on the list again. Undos and unions do not count, because their untick may be older than the clear.
+    if (changes && !done && command.back === undefined) slot.cleared = false
     mark(slot, command, changes, context)
     return accepted(slot.item)
   }

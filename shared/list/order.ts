@@ -32,7 +32,7 @@ export interface Slot {
   wentBackBy: WentBack
   /** The heading that a deleted item was under when it was deleted. Null if there was none, and for all other items. */
   lastSection: ItemId | null
-  /** The item was in the list when its suggestions were cleared. */
+  /** The item was in the list when its suggestions were cleared, and has not been unticked since. */
   cleared: boolean
   previous: Slot | null
   next: Slot | null

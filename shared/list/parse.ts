@@ -83,7 +83,6 @@ const CHECKS = {
   heading: (value: unknown, type: Command['type']) => (type === 'convert' ? typeof value === 'boolean' : isFlag(value)),
   section: (value: unknown) => value === undefined || value === null || isId(value),
   cleared: isFlag,
-  alone: isFlag,
   wasDone: isFlag,
   wasTaken: isFlag,
   salt: isCount,

@@ -41,10 +41,10 @@ interface Movement {
 }
 
 /** What a move of this slot does. Null if it changes nothing. */
-export function movementOf(order: OrderReader, slot: Slot, move: Target & { readonly alone?: true }): Movement | null | 'gone' {
+export function movementOf(order: OrderReader, slot: Slot, move: Target): Movement | null | 'gone' {
   const anchor = anchorOf(order, move)
   if (anchor === 'gone') return anchor
-  const isSection = startsSection(slot) && move.alone !== true
+  const isSection = startsSection(slot)
   const last = isSection ? endOfSection(order, slot)! : slot
   const previous = isSection ? endOfSection(order, anchor) : anchor
   return previous === last || previous === slot.previous ? null : { last, previous }

@@ -32,12 +32,6 @@ export function sortCommand({ order }: Ordered, compare: (one: Item, other: Item
   return isSorted ? null : encode(order, slots)
 }
 
-/** The command that gives the items the order that they have in this list. */
-export function orderCommand({ order }: Ordered): Sort {
-  const slots = sectionsOf(order).flatMap((section) => section.filter((slot) => !slot.deleted || isDeletedHeading(slot)))
-  return encode(order, slots)
-}
-
 /** The command that returns the slots that `sort` lists to their present order. Null if `sort` would move nothing. */
 export function inverseSort({ order }: Ordered, sort: Sort): Sort | null {
   const ranks = ranksOf(order, sort)

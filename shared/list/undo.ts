@@ -61,7 +61,7 @@ function inverseOnItem(
     case 'move':
       return movementOf(before.order, slot, command) === null
         ? null
-        : { type: 'move', id: item.id, ...placeOf(before, slot, command), back }
+        : { type: 'move', id: item.id, ...placeOf(before, slot), back }
     case 'convert': {
       if (command.heading === (item.heading === true)) return null
       const was = { ...(item.done && { wasDone: true as const }), ...(item.holder !== undefined && { wasTaken: true as const }) }
@@ -87,12 +87,11 @@ function undoBase({ was, text }: Command & { type: 'edit' }): { readonly was?: s
   return was === undefined ? {} : { was: text }
 }
 
-type Place = Pick<Command & { type: 'move' }, 'after' | 'section' | 'alone'>
+type Place = Pick<Command & { type: 'move' }, 'after' | 'section'>
 
 /** Where a slot is, in terms that still lead to the same section after its neighbour has moved. */
-function placeOf(list: List, slot: Slot, { alone }: Place): Place {
+function placeOf(list: List, slot: Slot): Place {
   const after = slot.previous?.item.id ?? null
-  if (alone) return { after, alone }
   if (!list.hasHeadings) return { after }
   const section = headingOf(slot.previous)?.item.id ?? null
   return startsSection(slot) ? { after: section } : { after, section }

@@ -97,6 +97,7 @@ export class Naive {
     } else if (command.type === 'check') {
       const row = this.#row(command.id)!
       this.#mark(row, 'done', row.done !== command.done, command, id)
+      if (row.done && !command.done && !command.back) row.cleared = false
       row.done = command.done
     } else if (command.type === 'take') {
       const row = this.#row(command.id)!

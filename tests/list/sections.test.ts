@@ -108,6 +108,16 @@ describe('C36: what suggestions are derived from', () => {
     expect(['bags', 'eggs', 'pears'].map((text) => sectionOf(shop.id(text)))).toEqual([undefined, 'Dairy', 'Fruit'])
   })
 
+  test('a cleared item is suggested again once a user unticks it, but not after the undo of a tick', () => {
+    const shop = new SectionsFixture('milk eggs')
+    const ids = [shop.id('milk'), shop.id('eggs')]
+    for (const id of ids) shop.do('ben', { type: 'check', id, done: true })
+    shop.do('chi', { type: 'clear' })
+    shop.do('chi', { type: 'check', id: shop.id('milk'), done: false })
+    shop.undo('ben')
+    expect(ids.map((id) => shop.list.order.find(id)!.cleared)).toEqual([false, true])
+  })
+
   test('clear marks present and deleted items but not later ones, and has no undo', () => {
     const shop = new SectionsFixture('milk eggs')
     shop.do('ben', { type: 'delete', id: shop.id('eggs') })

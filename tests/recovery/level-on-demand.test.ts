@@ -43,12 +43,13 @@ test('C32: the first heading raises a list to level 6, and is readable while it 
   expect([laptop.replica.level, texts(laptop), laptop.replica.agreed.hasHeadings]).toEqual([6, ['cash', 'bags', 'Dairy', 'milk'], true])
 })
 
-test('C32: beside an older member a heading is refused, and the items after it are still added', async () => {
+test('C32: beside an older member a heading is added as an item, a sort is refused, and later commands are applied', async () => {
   const { fixture, phone } = await joined(CONFLICT_LEVEL)
   const results = addSection(phone)
-  await fixture.until(() => results.length === 3)
-  expect(results).toMatchObject([{ ok: false, reason: 'skipped' }, { ok: true }, { ok: true }])
-  expect([phone.replica.level, texts(phone)]).toEqual([EAGER_LEVEL, ['cash', 'bags', 'milk']])
+  const sorted = phone.submit(packCommand({ type: 'sort', salt: 0, keys: new Uint8Array() }))
+  await fixture.submit(phone, { type: 'rename', name: 'Shop' })
+  expect([...results, await sorted]).toMatchObject([{ ok: true }, { ok: true }, { ok: true }, { ok: false, reason: 'skipped' }])
+  expect([phone.replica.level, texts(phone)]).toEqual([EAGER_LEVEL, ['cash', 'bags', 'Dairy:', 'milk']])
 })
 
 test('C32: a recorded conflict raises a list to level 5 and no further', async () => {
