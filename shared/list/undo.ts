@@ -59,9 +59,7 @@ function inverseOnItem(
     case 'check':
       return command.done === item.done ? null : { type: 'check', id: item.id, done: item.done, back }
     case 'move':
-      return movementOf(before.order, slot, command) === null
-        ? null
-        : { type: 'move', id: item.id, ...placeOf(before, slot), back }
+      return movementOf(before.order, slot, command) === null ? null : { type: 'move', id: item.id, ...placeOf(before, slot), back }
     case 'convert': {
       if (command.heading === (item.heading === true)) return null
       const was = { ...(item.done && { wasDone: true as const }), ...(item.holder !== undefined && { wasTaken: true as const }) }

@@ -158,7 +158,11 @@ function sectionRows(): readonly Row[] {
     // All commands are from one session, and refer to its items.
     const own = JSON.parse(JSON.stringify(random).replace(/"(ada|ben|chi)\./g, '"sol.')) as Command
     const plain: Command = at < 14 ? { type: 'add', after: 'end', text: `${(at * 5) % 14}`, ...(at % 4 === 2 && { heading: true }) } : own
-    if (at % 20 === 15) sort = sortCommand(list, (one, other) => (one.text.length - other.text.length || one.id.length - other.id.length) * (at % 40 < 20 ? 1 : -1))
+    if (at % 20 === 15)
+      sort = sortCommand(
+        list,
+        (one, other) => (one.text.length - other.text.length || one.id.length - other.id.length) * (at % 40 < 20 ? 1 : -1),
+      )
     const chosen = (at % 20 === 19 ? sort : at > 14 && at % 8 === 4 ? undo : null) ?? plain
     const command: Command = chosen.type === 'sort' && !(chosen.keys instanceof Uint8Array) ? { type: 'skip' } : chosen
     undo = inverse(list, command, `sol.${at + 1}`)

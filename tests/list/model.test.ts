@@ -66,7 +66,8 @@ describe('List compared with the reference implementation', () => {
         }
         expect(snapshot(list).items.map(([id]) => id)).toEqual(naive.rows.map((row) => row.id))
         expect(list.namedBy).toBe(naive.namedBy)
-        for (const row of naive.rows) expect(list.order.find(row.id)).toMatchObject({ setBy: row.by, cleared: row.cleared, lastSection: row.lastSection })
+        for (const row of naive.rows)
+          expect(list.order.find(row.id)).toMatchObject({ setBy: row.by, cleared: row.cleared, lastSection: row.lastSection })
       }),
       { numRuns: 500, seed: 7 },
     )

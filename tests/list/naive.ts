@@ -38,7 +38,14 @@ export class Naive {
 
   get items() {
     const rows = this.rows.filter((row) => row.deletedAt === null)
-    return rows.map(({ id, text, revision, done, holder, heading }) => ({ id, text, revision, done, ...(holder !== null && { holder }), ...(heading && { heading }) }))
+    return rows.map(({ id, text, revision, done, holder, heading }) => ({
+      id,
+      text,
+      revision,
+      done,
+      ...(holder !== null && { holder }),
+      ...(heading && { heading }),
+    }))
   }
 
   clone(): Naive {
@@ -156,7 +163,15 @@ export class Naive {
     if (command.type === 'rename') return this.namedBy
     if (command.type === 'sort') return this.sortedBy
     if (!('id' in command)) return null
-    const what = { edit: 'text', check: 'done', convert: 'done', move: 'place', delete: 'presence', restore: 'presence', take: 'holder' } as const
+    const what = {
+      edit: 'text',
+      check: 'done',
+      convert: 'done',
+      move: 'place',
+      delete: 'presence',
+      restore: 'presence',
+      take: 'holder',
+    } as const
     return this.#row(command.id)?.by[what[command.type]] ?? null
   }
 

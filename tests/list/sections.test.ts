@@ -136,15 +136,11 @@ test('a pending heading is shown while the list is still at level 4', () => {
   expect(items).toMatchObject([{ text: 'milk', heading: true }])
 })
 
-test.each([
-  { headings: [9] },
-  { headings: [0] },
-  { cleared: [-1] },
-  { lastSections: [[1, 'ada.1']] },
-  { sortedBy: 7 },
-  { clearedBy: '' },
-])('a snapshot with the invalid field %j is rejected', (fields) => {
-  const { list } = new SectionsFixture('milk eggs')
-  list.apply(LEVELS.max, { type: 'check', id: 'ada.1', done: true }, { id: 'ben.1' })
-  expect(restore({ ...snapshot(list), ...fields })).toBe(null)
-})
+test.each([{ headings: [9] }, { headings: [0] }, { cleared: [-1] }, { lastSections: [[1, 'ada.1']] }, { sortedBy: 7 }, { clearedBy: '' }])(
+  'a snapshot with the invalid field %j is rejected',
+  (fields) => {
+    const { list } = new SectionsFixture('milk eggs')
+    list.apply(LEVELS.max, { type: 'check', id: 'ada.1', done: true }, { id: 'ben.1' })
+    expect(restore({ ...snapshot(list), ...fields })).toBe(null)
+  },
+)

@@ -95,13 +95,21 @@ test('C35: the sort of a full list from 6,000 sessions fits into one entry, and 
 test('C35: a sort and its undo change no item and no section, whatever is agreed in between', () => {
   const commands = fc.array(anyLevel6Command, { maxLength: 15, size: 'max' })
   const contents = (list: List): unknown =>
-    new Map(list.view().items.map((item) => [item, headingOf(list.order.find(item.id))?.item.id] as const).map((one) => [one[0].id, one]))
+    new Map(
+      list
+        .view()
+        .items.map((item) => [item, headingOf(list.order.find(item.id))?.item.id] as const)
+        .map((one) => [one[0].id, one]),
+    )
   fc.assert(
     fc.property(commands, commands, (first, second) => {
       const shop = new SectionsFixture('m l #A k j i h #B g f e #C d c')
       const sort = sortOf(shop.list)
       const undo = inverse(shop.list, sort, 'dov.1')!
-      for (const [others, own] of [[first, sort], [second, undo]] as const) {
+      for (const [others, own] of [
+        [first, sort],
+        [second, undo],
+      ] as const) {
         for (const command of others) shop.do('ben', command)
         const [before, restored] = [contents(shop.list), restore(snapshot(shop.list))!]
         restored.apply(LEVELS.max, own, { id: own === sort ? 'dov.1' : 'dov.2' })

@@ -136,11 +136,7 @@ const GATES: readonly Mutant[] = [
   mutant(
     'the leader appends commands that no replica can apply',
     'ours',
-    gate(
-      "    if (!this.#replica.isValid(bytes)) return { session, seq, reason: isCurrent ? 'invalid' : 'busy', expected: seq }\n",
-      '',
-      '#check',
-    ),
+    gate('if (this.#replica.isValid(bytes)) return null', 'if (true) return null', '#check'),
   ),
   mutant(
     'a client that sent a gap is told so once for each command after it',

@@ -32,7 +32,7 @@ export const GOING_ON: readonly Mutant[] = [
   mutant(
     'a new leader refuses what it does not know yet',
     'ours',
-    inFile('admission')("isCurrent ? 'invalid' : 'busy'", "isCurrent ? 'invalid' : 'invalid'", '#check'),
+    inFile('admission')('isCurrent && !awaitsLevel', '!awaitsLevel', '#check'),
   ),
   mutant(
     'a leader whose tab becomes hidden does not transfer leadership',
