@@ -74,6 +74,44 @@ test('C12, N12: takes are unavailable while a member runs an older page, and app
     expect(await scenario.agree()).toHaveLength(2)
   }))
 
+test('C32: sections and sorting wait for a member on build 17beb1e to reload, and then that build is asked to reload', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(UNKNOWN_PAGE)
+    const { context } = await environment.machine('before-sections')
+    await releasedPage(context, '17beb1e')
+    const older = await scenario.createList('before-sections', 'Older', 'Shopping')
+    await older.add('Tea')
+    const newer = await scenario.open('newer', 'Newer', older.link)
+    await scenario.untilJoined([older, newer])
+    const sort = async (): Promise<void> => {
+      await newer.page.getByRole('button', { name: 'List menu' }).click()
+      await newer.page.getByRole('menuitem', { name: 'Sort A to Z' }).click()
+    }
+    await sort()
+    await newer.page.locator('.toast', { hasText: 'has an older version' }).waitFor()
+    await newer.add('Dairy:')
+    await scenario.agree()
+    await older.add('Milk')
+    expect(await scenario.agree()).toEqual(['Tea', 'Dairy:', 'Milk'])
+
+    await context.unrouteAll()
+    await older.reload()
+    await scenario.untilJoined([older, newer])
+    await scenario.until('the list has a heading', () => newer.page.evaluate(async () => (await window.flotilla.addHeading('Fruit')).ok))
+    for (const text of ['Pears', 'Figs']) await newer.add(text)
+    await sort()
+    await newer.page.locator('.toast', { hasText: 'Sorted A to Z' }).waitFor()
+    expect(await scenario.agree()).toEqual(['Dairy:', 'Milk', 'Tea', 'Figs', 'Pears'])
+    await older.page.getByText('5 items', { exact: true }).waitFor()
+
+    await releasedPage((await environment.machine('late')).context, '17beb1e')
+    const late = await scenario.open('late', 'Late', older.link)
+    await late.notice(/Reload/).waitFor()
+    await newer.add('Plums')
+    expect(await scenario.agree([older, newer])).toHaveLength(6)
+    expect((await late.items()).map(({ text }) => text)).not.toContain('Fruit')
+  }))
+
 test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)

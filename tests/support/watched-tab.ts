@@ -79,10 +79,10 @@ export abstract class WatchedTab {
     return this.#page.evaluate(() => flotilla.pending().length, null)
   }
 
-  /** The rows of the list `Items`, from the top. */
+  /** The rows of the list `Items`, from the top and without headings. */
   shown(): Promise<readonly ShownItem[]> {
     return this.#page.evaluate(() => {
-      const rows = [...document.querySelectorAll<HTMLElement>('[aria-label="Items"] [data-item]')]
+      const rows = [...document.querySelectorAll<HTMLElement>('[aria-label="Items"] [data-item]:not(.heading)')]
       return rows.map((row) => {
         const box = row.querySelector<HTMLInputElement>('input[type=checkbox]')
         return { text: box?.ariaLabel ?? '', done: box?.checked ?? false, standing: row.dataset['standing'] ?? '' }

@@ -218,6 +218,14 @@ describe('UI 8 screen reader announcements', () => {
     const news = [BEN, null].map((by, number) => ({ number, by, did: 'added', item: 's.1', what: 'Rope' }) as const)
     expect(describeActivity(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
   })
+
+  test('an announcement names a heading instead of counting it, and reports a sort', () => {
+    const added = { number: 1, by: BEN, did: 'added', item: 'a', what: 'Milk' } as const
+    const heading = { ...added, item: 'b', what: 'Dairy', heading: true } as const
+    const sorted = { ...added, did: 'sorted', item: null, what: '' } as const
+    const news = [heading, added, { ...added, item: 'c' }, sorted]
+    expect(describeActivity(news, 'Ana')).toBe('Ben added Dairy. Ben added 2 items. Ben sorted the list.')
+  })
 })
 
 describe("UI 5 the summary of others' changes", () => {
