@@ -34,7 +34,7 @@ describe('sections in tables', () => {
       ['Milk', 'Dairy'],
       ['Figs', 'Fruit'],
       ['Bags', ''],
-      ['Brie', 'dairy'],
+      ['Brie', 'dairy.'],
     ]
     const grouped = ['a: Bags | §Dairy | Milk | Brie | §Fruit | Figs']
     expect(asNewLists([[item, section], ...rows].join('\n'), 'a.csv')).toEqual(grouped)
