@@ -125,6 +125,7 @@ test('a category column becomes sections, which can be turned off and are not co
   await dropOrPaste(page, 'drop', 'Item,Category\nKite,Toys\nRye,Food\nBall,Toys', 'a.csv')
   const grouped = ['(Item)', '§Toys', 'Kite', 'Ball', '§Food', 'Rye']
   expect(await preview(page)).toEqual(grouped)
+  await page.getByText('a.csv, 4 lines').waitFor()
   const column = page.getByRole('group', { name: 'Section column' })
   await column.getByRole('radio', { name: 'No column' }).check({ force: true })
   expect(await preview(page)).toEqual(['(Item)', 'Kite', 'Rye', 'Ball'])

@@ -31,6 +31,8 @@
   let isUncertain = $derived(
     content?.is === 'lines' ? content.uncertain : (choice?.table.uncertain ?? lists.some((list) => list.uncertain && !list.isNotes)),
   )
+  /** Headings that come from a column are not lines of the file. */
+  let lineCount = $derived(choice === null || choice.sections === null ? found.length : countItems(found))
   /** Indexes of the lines whose default inclusion the user has toggled. */
   let toggled = $derived(emptySetFor(found))
   let existing = $derived(new Duplicates().of(items))
@@ -74,7 +76,7 @@
 </script>
 
 <Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
-  <SourcePicker {sources} about={lineCountText(found.length)} />
+  <SourcePicker {sources} about={lineCountText(lineCount)} />
   <UncertainNote isShown={isUncertain} />
   {#if choice !== null}<ColumnPicker {choice} />{/if}
   {#if lines.length > 0}
