@@ -40,7 +40,7 @@ describe('sections', { timeout: 30_000 }, () => {
     expect(await page.getByRole('heading', { level: 2 }).allInnerTexts()).toEqual(['Fruit and vegetables', 'Dairy', 'Bakery', 'Household'])
     expect(await box(page, 'Dairy').count()).toBe(0)
     await page.getByRole('button', { name: 'Hide 3 done' }).click()
-    await box(page, 'Oat').click()
+    await box(page, 'Oat').press('Space')
     await row(page, 'Dairy').getByText('2 of 3', { exact: true }).waitFor()
     expect(await row(page, 'Dairy').ariaSnapshot()).toContain('2 of 3 items done')
     await fold(page, 'Dairy').press('Enter')
@@ -161,6 +161,24 @@ describe('sections', { timeout: 30_000 }, () => {
     await page.mouse.up()
     await row(page, 'Bakery').getByText('1 of 3', { exact: true }).waitFor()
     await focused(page).toBe('Bakery')
+  })
+
+  test('a dropped heading stays under the pointer, however many items follow it', async () => {
+    const page = await open()
+    await page.evaluate(() =>
+      window.fake.remote((items) => {
+        const more = (name: string) => Array.from({ length: 30 }, (_, k) => ({ ...items[0]!, id: `${name}.${k}` }))
+        return [...more('top'), ...items.toSpliced(6, 0, ...more('dairy'))]
+      }),
+    )
+    await row(page, 'dairy.0').waitFor()
+    await row(page, 'Fruit').evaluate((one) => one.scrollIntoView({ block: 'center' }))
+    const to = await pointIn(row(page, 'Fruit'), 0.4)
+    await dragTo(page, 'Dairy', to)
+    await page.mouse.up()
+    await rows(page).toContain('Greek Fruit')
+    const { y, height } = (await row(page, 'Dairy').boundingBox())!
+    expect(Math.abs(y + height / 2 - to.y)).toBeLessThan(height)
   })
 
   test('on a phone, a heading is folded, dragged, moved from the toolbar and converted by touch', async () => {

@@ -2,6 +2,7 @@
  * The UI-only state of an open list: typed text, focused row, hidden done items, folded sections, search and local toasts. It turns user
  * input into actions, without knowing how they are executed.
  */
+import { tick } from 'svelte'
 import { focusInPlace } from '../browser/focus-recovery.ts'
 import { OfflineState } from './disconnected.svelte.ts'
 import { DoneItems } from './done-items.svelte.ts'
@@ -334,6 +335,8 @@ export class Controls extends RowEditing {
     // Safari does not focus a pressed button, so the focus could still be in a row that disappears.
     this.current = heading
     focusInPlace(focusTargetOf(heading))
+    // The user expects the rows to move, so the next click means the row that it hits.
+    void tick().then(() => this.order.remember([]))
   }
 
   /** These visible rows, with the items of the folded sections among them. */

@@ -378,11 +378,15 @@
   .row.heading {
     grid-template-columns: 1.5rem 1.875rem minmax(0, 1fr) auto 1.75rem var(--slot);
     border-top: var(--s3) solid transparent;
-    border-top-left-radius: var(--r2) calc(var(--r2) + var(--s3));
-    border-top-right-radius: var(--r2) calc(var(--r2) + var(--s3));
   }
   .row.heading:not(.dragged) {
-    background-clip: padding-box !important;
+    background-clip: padding-box;
+  }
+  @media (min-width: 40.01rem) {
+    .row.heading:not(.dragged) {
+      border-start-start-radius: var(--r2) calc(var(--r2) + var(--s3));
+      border-start-end-radius: var(--r2) calc(var(--r2) + var(--s3));
+    }
   }
   .row.heading.editing {
     box-shadow: inset 0 0 0 2px var(--accent);
@@ -460,7 +464,6 @@
     }
     .row.heading {
       grid-template-columns: 52px minmax(0, 1fr) auto;
-      border-radius: 0;
     }
     .row.heading::after {
       inset-inline-start: 0;
@@ -558,8 +561,9 @@
       border-radius: 0;
       break-after: avoid;
     }
+    /* Still focusable, so that printing does not move the focus. */
     .heading .check {
-      visibility: hidden;
+      opacity: 0;
     }
     .heading .text {
       padding-inline-start: 0;

@@ -27,7 +27,7 @@ interface RowSpan {
 
 export class SteadyOrder {
   shown = $state.raw<readonly Item[]>([])
-  /** The row that the user has just dropped. It is not used as the scroll anchor. */
+  /** The row that the user has just dropped. `anchor()` never returns it. */
   dropped: ItemId | null = null
   /** Rows that the current render moves to or from the done items. Focus and scroll position do not follow them. */
   leaving: ReadonlySet<ItemId> = new Set()
