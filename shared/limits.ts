@@ -95,6 +95,8 @@ export const CONDITION_LEVEL = 5
 export const CONFLICT_LEVEL = 5
 /** From this level on, a list can have headings, be sorted, and have its suggestions cleared. */
 export const SECTION_LEVEL = 6
+/** From this level on, a list's link can be replaced. */
+export const REPLACE_LEVEL = 6
 /**
  * Level 2 added session expiry. Level 3 added unions, command ids on undos (which unions need), and merged edits. Level 4 added takes and
  * history. Level 5 added recorded conflicts and conditional commands. Level 6 added sections, sorting and clearing suggestions.

@@ -134,7 +134,7 @@ export class Admission {
     if (this.#replica.isValid(bytes)) return null
     const { onDemand } = this.#replica
     const needed = onDemand?.levelNeededBy(bytes) ?? 0
-    const awaitsLevel = needed > 0 && needed <= commonLevel(node, onDemand!.levels)
+    const awaitsLevel = needed === Infinity || (needed > 0 && needed <= commonLevel(node, onDemand!.levels))
     if (awaitsLevel) this.#neededLevel = Math.max(this.#neededLevel, needed)
     return { session, seq, reason: isCurrent && !awaitsLevel ? 'invalid' : 'busy', expected: seq }
   }

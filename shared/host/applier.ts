@@ -95,7 +95,8 @@ export class LogMarks {
    */
   #raiseLevel(node: RaftNode, { level, levels, completing, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
     if (isChangeInFlight(node)) return null
-    const common = Math.min(commonLevel(node, levels), Math.max(needed, onDemand?.eagerLevel ?? Infinity))
+    const limit = needed === Infinity ? levels.max : commonLevel(node, levels)
+    const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))
     // With leader execution, a newer leader raises the level at once, and older members are asked to reload.
     const next = completing === undefined ? common : joinLevels(level, joinLevels(levels.max, needed))
     if (next <= level || next <= this.#level) return null

@@ -25,7 +25,10 @@ export interface ReplicaSettings {
 export interface OnDemand {
   readonly eagerLevel: number
   readonly levels: Levels
-  /** The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or not at all. */
+  /**
+   * The level to which the log must rise for a command that is invalid now. 0 if it can be expressed without that, or not at all. Infinity
+   * raises it to this build's highest, even if that stops older members.
+   */
   levelNeededBy(bytes: Uint8Array): number
 }
 

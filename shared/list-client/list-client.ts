@@ -7,6 +7,9 @@ import { personOf } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
 import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
+import { LinkReplacement, type LinkOptions } from './link-replacement.ts'
+import { withReplacements } from './link-strategy.ts'
+import { ReplacedLink } from './replaced-link.ts'
 import { listRecoveryStrategy, reachableLevel, type ListWatch } from './recovery-strategy.ts'
 import { ClusterClient, type ClusterClientEvents } from '../recovery/cluster-client.ts'
 import type { ListClientApi } from './queries.ts'
@@ -15,11 +18,15 @@ import { shownTo, type OpenConflict } from './shown-conflicts.ts'
 import { packUnion } from './union-plan.ts'
 import type { Host } from '../host/host.ts'
 import type { Item } from '../list/list.ts'
-import type { Index } from '../raft/types.ts'
+import type { Index, NodeId } from '../raft/types.ts'
 
 export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'handleClusterSwitch'>
 
 export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
+  readonly link: LinkReplacement
+  /** The nodes whose logs this tab has merged into the list. */
+  readonly mergedNodes: ReadonlySet<NodeId>
+  readonly #replaced: ReplacedLink
   readonly #options: Pick<SupervisorOptions, 'registry' | 'room'>
   readonly #changed: () => void
   /** The conflicts in this browser's registry, each as the list would record it. */
@@ -28,20 +35,52 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   /** True for an opened keeper while no `#publish` is running. */
   #canPublish = false
 
-  private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents) {
-    super(options, listRecoveryStrategy(options.replication, watch), {
-      changed,
+  private constructor(options: SupervisorOptions, changed: () => void, watch: ListClientEvents, link: LinkOptions | null) {
+    const handleChange = (): void => {
+      if (replaced.client !== null) this.link.update()
+      changed()
+    }
+    const replaced: ReplacedLink = new ReplacedLink(options, handleChange)
+    const merged = new Set<NodeId>()
+    const strategy = withReplacements(listRecoveryStrategy(options.replication, watch), replaced, merged)
+    super({ ...options, transport: replaced.transport, shows: () => replaced.announcement }, strategy, {
+      changed: handleChange,
       handleClusterSwitch: watch.handleClusterSwitch,
       stored: (records) => this.#updateStored(records),
     })
+    this.link = new LinkReplacement(options, link, this, replaced, changed)
+    this.mergedNodes = merged
+    this.#replaced = replaced
     this.#options = options
     this.#changed = changed
   }
 
-  static async open(options: SupervisorOptions, changed: () => void, watch: ListClientEvents = {}): Promise<ListClient> {
-    const list = await new ListClient(options, changed, watch).begin()
+  /** Without `link`, the client heeds a replacement of the link, but cannot make one or merge what is stored under earlier links. */
+  static async open(
+    options: SupervisorOptions,
+    changed: () => void,
+    watch: ListClientEvents = {},
+    link?: LinkOptions,
+  ): Promise<ListClient> {
+    const list = await new ListClient(options, changed, watch, link ?? null).begin()
+    list.#replaced.client = list
+    list.link.update()
     list.#canPublish = options.device === 'server'
     return list
+  }
+
+  override get canForceNewCluster(): boolean {
+    return !this.link.isReplaced && super.canForceNewCluster
+  }
+
+  override async forceNewCluster(): Promise<boolean> {
+    return !this.link.isReplaced && super.forceNewCluster()
+  }
+
+  override leave(): void {
+    super.leave()
+    this.link.close()
+    this.#replaced.client = null
   }
 
   /** See `readList`. A read that waits for a leader continues to wait in another cluster. */
@@ -87,6 +126,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   }
 
   #updateStored(records: readonly NodeRecord[]): void {
+    this.link.handleRecords(records)
     const conflicts = conflictsIn(records)
     if (idsOf(conflicts) !== idsOf([...this.#stored.keys()])) {
       this.#stored = new Map(conflicts.map((one) => [one, asRecorded(one)]))

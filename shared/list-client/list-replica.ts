@@ -18,6 +18,7 @@ import { conditionsHold, withoutConditions } from '../list/conditions.ts'
 import type { Item, List } from '../list/list.ts'
 import { ListMachine } from '../list/state-machine.ts'
 import { parseCommand } from '../list/parse.ts'
+import { parseReplace, type LinkHistory, type Predecessor } from '../list/replacement.ts'
 import { inferResult } from '../list/was-applied.ts'
 import { parseUnion, UNFINISHED_MAX, type UnionPart } from '../list/union.ts'
 import type { Command as Proposal, Entry, Index } from '../raft/types.ts'
@@ -87,13 +88,27 @@ export class ListReplica extends HostedReplica<CommandResult> {
     return this.#machine.unfinishedParts
   }
 
+  get link(): LinkHistory {
+    return this.#machine.link
+  }
+
+  /** Turns this state into that of a list with a new link. Only for a replica that no node runs. */
+  reopen(predecessors: readonly Predecessor[]): void {
+    this.#machine.link = predecessors.length > 0 ? { predecessors } : {}
+  }
+
   override decide({ session, seq, bytes }: PendingCommand): CommandResult {
     const command = this.readOwn(bytes)
     return command === null ? { ok: false, reason: 'malformed' } : inferResult(this.agreed, command, commandId(session, seq))
   }
 
   override isValid(bytes: Uint8Array): boolean {
-    return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null
+    return this.read(bytes) !== null || this.#unionIn(bytes) !== null || this.readResolve(bytes) !== null || this.#isReplace(bytes)
+  }
+
+  #isReplace(bytes: Uint8Array, level = this.level): boolean {
+    const unpacked = this.#unpack(bytes)
+    return unpacked.ok && parseReplace(unpacked.value, level) !== null
   }
 
   /** Downgrades a command, because the list may have switched to a cluster that an older build holds at a lower level. */
@@ -114,6 +129,8 @@ export class ListReplica extends HostedReplica<CommandResult> {
 
   /** See `OnDemand`. */
   #levelNeededBy(bytes: Uint8Array): number {
+    // An older tab must not be able to prevent a replacement, since it may be the one that should lose access.
+    if (this.#isReplace(bytes, this.levels.max)) return Infinity
     const command = this.read(bytes, SECTION_LEVEL)
     if (command !== null) return levelOf(command) === SECTION_LEVEL ? SECTION_LEVEL : 0
     const union = this.#unionIn(bytes, CONFLICT_LEVEL)
@@ -164,6 +181,9 @@ export class ListReplica extends HostedReplica<CommandResult> {
   }
 
   override apply(entry: Entry, batch?: Batch): AppliedEntry<CommandResult> | null {
+    // After the final entry, no command is applied or recorded and no session expires, so a late command stays pending on its device.
+    if (this.link.replacedBy !== undefined)
+      return super.apply({ ...entry, time: 0, body: entry.body.type === 'command' ? { type: 'noop' } : entry.body }, batch)
     const before = this.#applied === undefined ? null : this.#editTarget(entry)
     const outcome = super.apply(entry, batch)
     if (outcome === null || entry.body.type !== 'command') return null

@@ -6,6 +6,8 @@ import type { CommandResult } from './commands.ts'
 import { Conflicts, parseResolve } from './conflicts.ts'
 import { List } from './list.ts'
 import { parseCommand } from './parse.ts'
+import { parseReplace, restoreLinkHistory } from './replacement.ts'
+import type { LinkHistory } from './replacement.ts'
 import { readResult, restore, snapshot } from './snapshot.ts'
 import { parseUnion, UnfinishedUnions, applyUnion } from './union.ts'
 import type { UnionPart } from './union.ts'
@@ -21,6 +23,8 @@ export class ListMachine implements StateMachine<CommandResult> {
   #list = new List()
   #unfinished = new UnfinishedUnions()
   #conflicts = new Conflicts()
+  /** Once `replacedBy` is set, the owner must apply no more commands. Only the creator of a successor assigns this. */
+  link: LinkHistory = {}
 
   constructor(unpack: Unpack) {
     this.#unpack = unpack
@@ -51,6 +55,11 @@ export class ListMachine implements StateMachine<CommandResult> {
       this.#conflicts.resolve(resolve)
       return { known: true, result: ACCEPTED }
     }
+    const replace = parseReplace(unpacked.value, level)
+    if (replace !== null) {
+      this.link = { ...this.link, replacedBy: replace.successor }
+      return { known: true, result: ACCEPTED }
+    }
     const parsed = parseCommand(unpacked.value, level)
     if (parsed.ok) return { known: true, result: this.#list.apply(level, parsed.value, { id: commandId(session, seq) }) }
     if (parsed.error.type === 'malformed') return { known: true, result: { ok: false, reason: 'malformed' } }
@@ -62,6 +71,7 @@ export class ListMachine implements StateMachine<CommandResult> {
       ...snapshot(this.#list),
       ...(!this.#unfinished.isEmpty && { unfinished: this.#unfinished.snapshot() }),
       ...(!this.#conflicts.isEmpty && { conflicts: this.#conflicts.snapshot() }),
+      ...this.link,
     }
   }
 
@@ -71,7 +81,9 @@ export class ListMachine implements StateMachine<CommandResult> {
     const stored = value as { readonly unfinished?: unknown; readonly conflicts?: unknown }
     const unfinished = UnfinishedUnions.restore(stored.unfinished ?? [])
     const conflicts = stored.conflicts === undefined ? new Conflicts() : Conflicts.restore(stored.conflicts, LEVELS.max)
-    if (unfinished === null || conflicts === null) return false
+    const link = restoreLinkHistory(value)
+    if (unfinished === null || conflicts === null || link === null) return false
+    this.link = link
     this.#conflicts = conflicts
     this.#list = list
     this.#unfinished = unfinished

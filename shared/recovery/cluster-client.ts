@@ -173,6 +173,11 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return this.#switch.read(this.#supervisor, read)
   }
 
+  /** Looks for stored logs to merge now, instead of at the next scan. */
+  reconcile(): void {
+    void this.#reconciler.whenReconciled()
+  }
+
   suspended(): void {
     this.#supervisor.suspended()
   }

@@ -1,0 +1,260 @@
+/**
+ * Replaces a list's link. The new secret is stored first, then the old list commits its final entry, and then the successor is stored.
+ * Each step follows from what is stored, so the next page with the old link resumes an interrupted replacement.
+ */
+import type { Millis, Result } from '../host/ports.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import type { NodeRecord, OutboxSession } from '../supervisor/ports.ts'
+import { keysOf } from '../wire/keys.ts'
+import { successorId, successorToken } from '../wire/link-proofs.ts'
+import { FinalEntry } from './final-entry.ts'
+import { factIn, putFact, removeFact, storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
+import type { ListReplica } from './list-replica.ts'
+import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
+import type { ReplacedLink } from './replaced-link.ts'
+import { copySession, predecessorsAfter, storeSuccessor } from './successor.ts'
+
+export type LinkState =
+  | { readonly is: 'current' | 'replacing' }
+  /** `successor`: the new secret, if this browser has the list under it. */
+  | { readonly is: 'replaced'; readonly successor: string | null }
+
+/** The new secret, or why there is none. `lost`: someone else replaced the link first. */
+export type NewLink = Result<string, 'guest' | 'storage' | 'lost'>
+
+/** What a page adds to a list client, so that it can replace the link. A keeper needs none of it. */
+export interface LinkOptions {
+  readonly secret: string
+  /** Generates a secret from a cryptographic source. */
+  createSecret(): string
+  /** True if the server keeps the list. */
+  isKept(): boolean
+}
+
+interface LinkClient extends MergingClient {
+  /** The replica on display. */
+  readonly replica: ListReplica
+}
+
+const BUSY_TICK_MS: Millis = 200
+const WAITING_TICK_MS: Millis = 500
+/** The final entry normally follows the news of it within a round trip. After this long, the tab asks all members for it. */
+const ASK_AFTER_MS: Millis = 1_000
+/** After this long without the final entry, the successor starts from this tab's state. Other devices merge the rest when they open it. */
+const FINAL_ENTRY_MS: Millis = 8_000
+/** How long the tab stays for the other members to learn of the replacement. */
+const ANNOUNCE_MS: Millis = 2_000
+const LOCK_TIMEOUT_MS: Millis = 5_000
+
+export class LinkReplacement {
+  readonly #options: SupervisorOptions
+  readonly #link: LinkOptions | null
+  readonly #client: LinkClient
+  readonly #replaced: ReplacedLink
+  readonly #changed: () => void
+  readonly #finalEntry: FinalEntry
+  readonly #merger: PredecessorMerger
+  #newSecret: string | null = null
+  #successor: string | null = null
+  #replacedAt: Millis | null = null
+  #isMerged = false
+  #waiting: ((result: NewLink) => void)[] = []
+  #cancelTick: (() => void) | null = null
+  #isTicking = false
+  #isClosed = false
+
+  constructor(options: SupervisorOptions, link: LinkOptions | null, client: LinkClient, replaced: ReplacedLink, changed: () => void) {
+    this.#options = options
+    this.#link = options.locks === null ? null : link
+    this.#client = client
+    this.#replaced = replaced
+    this.#changed = changed
+    this.#finalEntry = new FinalEntry(options, replaced)
+    this.#merger = new PredecessorMerger(options, client)
+  }
+
+  get state(): LinkState {
+    if (this.#successor === null && this.#newSecret !== null && !this.#hasLost(this.#newSecret)) return { is: 'replacing' }
+    return this.isReplaced ? { is: 'replaced', successor: this.#successor } : { is: 'current' }
+  }
+
+  /** The lists with earlier links that this page has moved into this one. */
+  get inherited(): readonly MergedList[] {
+    return this.#merger.merged
+  }
+
+  /** True as soon as this tab knows of a replacement, even if it is its own and the successor is not stored yet. */
+  get isReplaced(): boolean {
+    return this.#replaced.successor !== null
+  }
+
+  /** Replaces the link. Waits for a leader. After a `storage` error the replacement may still be completed later. */
+  async replace(): Promise<NewLink> {
+    const { registry, room } = this.#options
+    const link = this.#link
+    if (link === null) return { ok: false, error: 'guest' }
+    if (this.state.is === 'replaced') return { ok: false, error: 'lost' }
+    try {
+      this.#newSecret = await this.#exclusively(async () => {
+        const stored = factIn(await registry.nodes(room), 'new secret') ?? this.#newSecret
+        if (stored !== null) return stored
+        const secret = link.createSecret()
+        if (link.isKept()) await putFact(registry, keysOf(secret).room, 'kept predecessor', link.secret)
+        await putFact(registry, room, 'new secret', secret)
+        return secret
+      })
+    } catch {
+      return { ok: false, error: 'storage' }
+    }
+    this.#changed()
+    return new Promise((resolve) => {
+      this.#waiting.push(resolve)
+      this.#schedule(0)
+    })
+  }
+
+  /** Stores this device's copy, with its pending edits, as an independent list. The old copy stays, and can still follow the new link. */
+  async continueAlone(): Promise<NewLink> {
+    const { outbox, room } = this.#options
+    if (this.#link === null) return { ok: false, error: 'guest' }
+    const secret = this.#link.createSecret()
+    try {
+      for (const session of [...(await outbox.sessions(room)), ...this.#pendingSessions])
+        await copySession(outbox, keysOf(secret).room, session)
+      await storeSuccessor(this.#options, this.#client.replica, secret, [])
+      return { ok: true, value: secret }
+    } catch {
+      return { ok: false, error: 'storage' }
+    }
+  }
+
+  /** Reads the registry again, in which another tab may have recorded a replacement. */
+  refresh(): void {
+    this.#isMerged = false
+    this.#schedule(0)
+  }
+
+  /** Call when the server reports that the link was replaced. */
+  handleServerReport(): void {
+    this.#replaced.learn(UNKNOWN_SUCCESSOR)
+  }
+
+  /** Call with the list's registry records whenever they are read. */
+  handleRecords(records: readonly NodeRecord[]): void {
+    this.#replaced.handleRecords(records)
+    this.#newSecret ??= factIn(records, 'new secret')
+  }
+
+  /** Call whenever the client may have changed, also within a node's step. */
+  update(): void {
+    const hasNews = this.isReplaced && this.#replacedAt === null
+    if (hasNews) this.#replacedAt = this.#options.clock.now()
+    if (hasNews || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancelTick?.()
+    this.#merger.close()
+  }
+
+  get #hasWork(): boolean {
+    return this.isReplaced || this.#newSecret !== null || this.#mayHavePredecessors
+  }
+
+  get #mayHavePredecessors(): boolean {
+    return this.#link !== null && !this.#isMerged && this.#client.currentReplica.link.predecessors !== undefined
+  }
+
+  /** This tab's pending commands, which may not have reached the outbox yet. */
+  get #pendingSessions(): readonly OutboxSession[] {
+    const { host, replica } = this.#client
+    return host.options.proposals.pending().flatMap(({ session, seq, bytes: command }) => {
+      return replica.readOwn(command) === null ? [] : [{ session, settled: 0, last: seq, commands: [{ seq, command }] }]
+    })
+  }
+
+  #schedule(delay: Millis): void {
+    const { clock } = this.#options
+    if (this.#isClosed || this.#isTicking) return
+    this.#cancelTick?.()
+    this.#cancelTick = clock.wake(clock.now() + delay, () => void this.#tick())
+  }
+
+  async #tick(): Promise<void> {
+    this.#isTicking = true
+    const describe = (): string => JSON.stringify([this.state, this.inherited.length])
+    const before = describe()
+    try {
+      await this.#advance()
+    } catch {
+      // The next tick tries again.
+      this.#resolve({ ok: false, error: 'storage' })
+    }
+    this.#isTicking = false
+    this.#cancelTick = null
+    if (this.#hasWork) this.#schedule(this.state.is === 'replacing' ? BUSY_TICK_MS : WAITING_TICK_MS)
+    if (describe() !== before && !this.#isClosed) this.#changed()
+  }
+
+  async #advance(): Promise<void> {
+    const { registry, room } = this.#options
+    const link = this.#link
+    this.#replaced.update()
+    if (link === null) return
+    if (this.isReplaced) this.#finalEntry.withdraw(this.#client.host)
+    this.handleRecords(await registry.nodes(room))
+    if (this.#isClosed) return
+    const secret = this.#newSecret
+    if (!this.isReplaced) {
+      if (secret !== null) this.#finalEntry.propose(this.#client.host, successorId(secret))
+      if (this.#mayHavePredecessors) this.#isMerged = await this.#merger.merge(link.secret)
+      return
+    }
+    if (secret !== null && !this.#hasLost(secret) && this.#successor === null) await this.#complete(link.secret, secret)
+    this.#successor = await storedSuccessor(registry, room)
+    if (this.#successor !== null) this.#resolve({ ok: true, value: this.#successor })
+    else if (this.state.is === 'replaced') this.#resolve({ ok: false, error: 'lost' })
+  }
+
+  /** If only the server has reported a replacement, it may be this browser's. Two successors are better than none. */
+  #hasLost(secret: string): boolean {
+    const { successor } = this.#replaced
+    return successor !== null && successor !== UNKNOWN_SUCCESSOR && !this.#replaced.hasHeardOf(successorId(secret))
+  }
+
+  /** Stores the successor, once this tab has the final entry or has waited long enough for it. */
+  async #complete(oldSecret: string, secret: string): Promise<void> {
+    const { registry, room, clock } = this.#options
+    const waited = clock.now() - (this.#replacedAt ??= clock.now())
+    const isFinal = this.#client.currentReplica.link.replacedBy !== undefined
+    this.#replaced.token = !isFinal && waited >= ASK_AFTER_MS && waited < FINAL_ENTRY_MS ? successorToken(secret) : null
+    this.#replaced.update()
+    if (isFinal ? !this.#replaced.isKnownToMembers && waited < ANNOUNCE_MS : waited < FINAL_ENTRY_MS) return
+    const old = isFinal ? this.#client.currentReplica : this.#client.replica
+    await this.#exclusively(async () => {
+      const records = await registry.nodes(room)
+      if (factIn(records, 'new secret') === null) return
+      await putFact(registry, room, 'replaced', successorId(secret))
+      await storeSuccessor(this.#options, old, secret, predecessorsAfter(old, oldSecret, secret))
+      await putFact(registry, room, 'successor', keysOf(secret).room)
+      await removeFact(registry, room, 'new secret')
+    })
+    this.#newSecret = null
+  }
+
+  /** Runs `task` while no other tab of this browser works on the replacement. */
+  async #exclusively<T>(task: () => Promise<T>): Promise<T> {
+    const lock = await this.#options.locks?.take(`replace:${this.#options.room}`, LOCK_TIMEOUT_MS)
+    if (!lock) throw new Error('another tab holds the lock')
+    try {
+      return await task()
+    } finally {
+      lock.release()
+    }
+  }
+
+  #resolve(result: NewLink): void {
+    for (const resolve of this.#waiting.splice(0)) resolve(result)
+  }
+}

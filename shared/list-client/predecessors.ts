@@ -1,0 +1,130 @@
+/**
+ * Moves what this browser has stored under a list's earlier links into the list. Old logs are reconciled like those of a restored backup
+ * (G10), and pending commands keep their sessions and numbers, so each edit takes effect once. Every step is safe to repeat after a crash.
+ */
+import type { Host } from '../host/host.ts'
+import type { NodeId } from '../host/ports.ts'
+import { HeldLocks, nodeLock, sessionLock } from '../supervisor/held-locks.ts'
+import { nodesInState, stateOf } from '../supervisor/node-state.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import type { ListRecord, NodeRecord } from '../supervisor/ports.ts'
+import { readJournal } from '../supervisor/stored-log.ts'
+import { predecessorProof, successorId } from '../wire/link-proofs.ts'
+import { factIn, isLinkRecord, putFact } from './link-records.ts'
+import type { ListReplica } from './list-replica.ts'
+import { copySession } from './successor.ts'
+
+export interface MergingClient {
+  readonly host: Host
+  readonly currentReplica: ListReplica
+  /** The nodes whose logs this tab has merged into the list. */
+  readonly mergedNodes: ReadonlySet<NodeId>
+  /** Looks for logs to merge now. */
+  reconcile(): void
+}
+
+/** A stored list that was moved into this one, and how many of its edits were still pending. */
+export interface MergedList {
+  readonly record: ListRecord
+  readonly edits: number
+}
+
+export class PredecessorMerger {
+  /** A new array after each change. */
+  merged: readonly MergedList[] = []
+  /** The pending edits moved so far, by old room. */
+  readonly #edits = new Map<string, number>()
+  readonly #options: SupervisorOptions
+  readonly #client: MergingClient
+  readonly #held: HeldLocks
+
+  constructor(options: SupervisorOptions, client: MergingClient) {
+    this.#options = options
+    this.#client = client
+    this.#held = new HeldLocks(options.locks)
+  }
+
+  /** `secret` is the open list's. Returns false if something is left for a later call. Rejects if storage fails. */
+  async merge(secret: string): Promise<boolean> {
+    const { predecessors = [] } = this.#client.currentReplica.link
+    if (predecessors.at(-1)?.[0] !== successorId(secret)) return true
+    let isComplete = true
+    for (const list of await this.#options.registry.lists()) {
+      const found = predecessors.find(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
+      if (found !== undefined && list.secret !== secret && !(await this.#mergeList(list, found[0]))) isComplete = false
+    }
+    return isComplete
+  }
+
+  close(): void {
+    this.#held.releaseAll()
+  }
+
+  async #mergeList(list: ListRecord, successor: string): Promise<boolean> {
+    const old = list.room
+    const { registry, room } = this.#options
+    const records = await registry.nodes(old)
+    const redirect = async (): Promise<void> => {
+      await putFact(registry, old, 'replaced', successor)
+      await putFact(registry, old, 'successor', room)
+    }
+    // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
+    if (factIn(records, 'successor') !== room) await redirect()
+    let hasAllNodes = true
+    for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record))) hasAllNodes = false
+    // Pending commands may build on edits that only an old log has.
+    const isMerged = await this.#areLogsMerged()
+    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old))) return false
+    if (!(await registry.nodes(old)).every(isLinkRecord)) return false
+    await registry.forgetList(old)
+    await redirect()
+    this.merged = [...this.merged, { record: list, edits: this.#edits.get(old) ?? 0 }]
+    return true
+  }
+
+  /** Returns false if another tab runs the node. */
+  async #moveNode({ node, room: old }: NodeRecord): Promise<boolean> {
+    const { registry, room } = this.#options
+    if (!(await this.#held.take(nodeLock(node), 0))) return false
+    try {
+      const record = (await registry.nodes(old)).find((one) => one.node === node)
+      if (record === undefined) return true
+      const hasLog = !['conflicts', 'retired'].includes(stateOf(record))
+      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false }) })
+      return true
+    } finally {
+      this.#held.release(nodeLock(node))
+    }
+  }
+
+  async #areLogsMerged(): Promise<boolean> {
+    const { registry, disk, room } = this.#options
+    for (const { node } of nodesInState(['copied'], await registry.nodes(room))) {
+      // A damaged journal is never merged, so it must not hold the pending commands back.
+      if (this.#client.mergedNodes.has(node) || !(await readJournal(disk, node)).ok) continue
+      this.#client.reconcile()
+      return false
+    }
+    return true
+  }
+
+  /** Returns false if another tab still has one of the sessions. The locks stay with this tab, which completes the commands (C5). */
+  async #moveSessions(old: string): Promise<boolean> {
+    const { outbox, room, clock } = this.#options
+    for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session))))
+      if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false
+    // Read again, because the closing page may have kept writing until this tab got the lock.
+    for (const stored of await outbox.sessions(old)) {
+      if (!this.#held.has(sessionLock(stored.session))) return false
+      await copySession(outbox, room, stored)
+      await outbox.drop(old, stored.session)
+      const { host, currentReplica: replica } = this.#client
+      const edits = stored.commands.filter(({ seq }) => seq > replica.lastSeq(stored.session)).length
+      this.#edits.set(old, (this.#edits.get(old) ?? 0) + edits)
+      host.options.proposals.takeOver(stored, replica.lastSeq(stored.session), clock.wall())
+      host.options.proposals.expire(replica, clock.now())
+      host.propose()
+    }
+    return true
+  }
+}

@@ -1,0 +1,139 @@
+/**
+ * What a member knows about the replacement of its list's link, and whom it still talks to. It learns of the replacement from its log, its
+ * registry, a peer's HELLO or the server, and never forgets it.
+ */
+import type { Host } from '../host/host.ts'
+import type { TabId } from '../host/ports.ts'
+import { REPLACE_LEVEL } from '../limits.ts'
+import { configurationOf } from '../raft/node.ts'
+import { isMember } from '../raft/quorum.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import type { NodeRecord } from '../supervisor/ports.ts'
+import type { Hello } from '../wire/hello.ts'
+import { idOfToken } from '../wire/link-proofs.ts'
+import { factIn, putFact, UNKNOWN_SUCCESSOR } from './link-records.ts'
+import type { ListReplica } from './list-replica.ts'
+import { PeerFilter } from './peer-filter.ts'
+
+/** A list's `shows` field in HELLO: `replaced <successor id>`, and the token while the sender waits for the final entry. */
+const ANNOUNCEMENT = /^replaced (\S{1,128})(?: (\S+))?$/
+const MAX_IDS = 16
+
+export class ReplacedLink {
+  readonly transport: PeerFilter
+  /** The replica of the current cluster. The owner sets it. */
+  replica: ListReplica | null = null
+  /** Null unless the list is open. The owner sets it. */
+  client: { readonly host: Host } | null = null
+  /** The token of the new secret, while this tab has replaced the link but lacks the final entry. Call `update` after a change. */
+  token: string | null = null
+  readonly #options: SupervisorOptions
+  readonly #changed: () => void
+  /** The successors that this member has heard of. There are several only if two sides of a partition each replaced the link. */
+  readonly #successors = new Set<string>()
+  /** The members that were connected when this tab learned of the replacement. Replication continues, so that they get the final entry. */
+  readonly #members = new Set<TabId>()
+  /** The HELLOs that show the token of a successor. */
+  readonly #holders = new WeakSet<Hello>()
+  #stored: string | null = null
+  #announced: string | undefined
+
+  /** `changed` is called, outside a node's step, whenever there is news of a replacement. */
+  constructor(options: SupervisorOptions, changed: () => void) {
+    this.#options = options
+    this.#changed = changed
+    this.transport = new PeerFilter(options.transport, {
+      handleHello: (hello) => this.#handleHello(hello),
+      allows: (hello) => this.#allows(hello),
+    })
+  }
+
+  /** The id of the successor, or `UNKNOWN_SUCCESSOR`. Null unless the link is replaced. */
+  get successor(): string | null {
+    const applied = this.replica?.link.replacedBy
+    if (applied !== undefined) this.learn(applied)
+    if (applied !== undefined || this.#successors.size === 0) return applied ?? null
+    return [...this.#successors].find((id) => id !== UNKNOWN_SUCCESSOR) ?? UNKNOWN_SUCCESSOR
+  }
+
+  /** The `shows` field of this tab's HELLO. */
+  get announcement(): string | undefined {
+    const { successor, token } = this
+    return successor === null ? undefined : ['replaced', successor, ...(token === null ? [] : [token])].join(' ')
+  }
+
+  /** True if every member that is still served has announced the replacement too. */
+  get isKnownToMembers(): boolean {
+    return this.transport.hellos.every(({ tab, shows }) => !this.#members.has(tab) || shows !== undefined)
+  }
+
+  hasHeardOf(successor: string): boolean {
+    return this.successor === successor || this.#successors.has(successor)
+  }
+
+  /** Records a replacement. May be called within a node's step. */
+  learn(successor: string): void {
+    if (this.#successors.has(successor) || this.#successors.size >= MAX_IDS) return
+    if (this.#successors.size === 0) for (const hello of this.transport.hellos) if (this.#hostsMember(hello)) this.#members.add(hello.tab)
+    this.#successors.add(successor)
+    this.#updateSoon()
+  }
+
+  /** Replaces the link without a final entry. Older tabs cannot learn of that, so they are refused. */
+  declare(successor: string): void {
+    this.learn(successor)
+    this.#members.clear()
+  }
+
+  /** Call with the list's registry records whenever they are read. */
+  handleRecords(records: readonly NodeRecord[]): void {
+    const stored = factIn(records, 'replaced')
+    if (stored === null) return
+    this.#stored ??= stored
+    this.learn(stored)
+  }
+
+  /** Stores and announces what is known, and disconnects the host from hidden peers. Must not be called within a node's step. */
+  update(): void {
+    const { successor, announcement, transport } = this
+    if (successor === null || this.client === null) return
+    const { registry, room } = this.#options
+    const { host } = this.client
+    if (this.#stored !== successor) putFact(registry, room, 'replaced', successor).catch(() => (this.#stored = null))
+    this.#stored = successor
+    host.options.proposals.hold(true)
+    if (announcement !== this.#announced) host.resendHello()
+    this.#announced = announcement
+    transport.update()
+    // An older build cannot read the announcement. A refused tab asks its user to reload.
+    for (const hello of transport.hellos)
+      if (hello.levels.max < REPLACE_LEVEL && !this.#allows(hello)) transport.refuse(hello.tab, 'protocol')
+  }
+
+  #handleHello(hello: Hello): void {
+    if (this.#options.replication.levels.max < REPLACE_LEVEL) return
+    const [, successor, token] = ANNOUNCEMENT.exec(hello.shows ?? '') ?? []
+    if (token !== undefined && this.hasHeardOf(idOfToken(token))) this.#holders.add(hello)
+    if (successor !== undefined) this.learn(successor)
+    if (this.#successors.size > 0) this.#updateSoon()
+  }
+
+  #updateSoon(): void {
+    void Promise.resolve().then(() => {
+      this.update()
+      this.#changed()
+    })
+  }
+
+  /** Tabs of other clusters are hidden too. Otherwise this tab could switch to one, and merge its log into a list that is still open. */
+  #allows(hello: Hello | undefined): boolean {
+    if (this.successor === null) return true
+    if (hello === undefined || hello.cluster !== this.client?.host.cluster) return false
+    return this.#members.has(hello.tab) || this.#holders.has(hello) || (this.token !== null && this.#hostsMember(hello))
+  }
+
+  #hostsMember({ hosted }: Hello): boolean {
+    const main = this.client?.host.main ?? null
+    return main !== null && hosted.some(({ node }) => isMember(configurationOf(main), node))
+  }
+}

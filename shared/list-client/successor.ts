@@ -1,0 +1,52 @@
+/** Stores a list under a new link, from the state of the old one. */
+import { REPLACE_LEVEL } from '../limits.ts'
+import { PREDECESSORS_MAX, type Predecessor } from '../list/replacement.ts'
+import { createSeededNode, storeFirstNode } from '../supervisor/create-node.ts'
+import { nodesInState } from '../supervisor/node-state.ts'
+import type { SupervisorOptions } from '../supervisor/options.ts'
+import type { Outbox, OutboxSession } from '../supervisor/ports.ts'
+import { keysOf } from '../wire/keys.ts'
+import { predecessorProof, successorId } from '../wire/link-proofs.ts'
+import { ListReplica } from './list-replica.ts'
+
+/** The predecessors of the list that continues `old` after `oldSecret` was replaced by `secret`. */
+export function predecessorsAfter(old: ListReplica, oldSecret: string, secret: string): readonly Predecessor[] {
+  const successor = successorId(secret)
+  const newest: Predecessor = [successor, predecessorProof(oldSecret, successor)]
+  return [...(old.link.predecessors ?? []), newest].slice(-PREDECESSORS_MAX)
+}
+
+/**
+ * Stores the first node of the list with `secret`, and then its record. The node has all of `old`, including its session table, so a
+ * command that `old` has applied is never applied again. Safe to repeat after a crash. Rejects if the list could not be stored.
+ */
+export async function storeSuccessor(
+  options: SupervisorOptions,
+  old: ListReplica,
+  secret: string,
+  predecessors: readonly Predecessor[],
+): Promise<void> {
+  const { registry, disk, clock, replication } = options
+  const { room } = keysOf(secret)
+  const state = new ListReplica(replication)
+  const bytes = old.snapshot()
+  if (bytes === null || !state.restore(bytes)) throw new Error('the list has no state to continue from')
+  state.reopen(predecessors)
+  if (predecessors.length > 0)
+    state.apply({ index: state.lastApplied + 1, term: 1, time: 0, body: { type: 'level', level: REPLACE_LEVEL } })
+  if (nodesInState(['usable'], await registry.nodes(room)).length === 0) {
+    const cluster = Array.from({ length: 32 }, () => Math.floor(clock.random() * 16).toString(16)).join('')
+    const created = await storeFirstNode({ ...options, room }, { cluster }, (identity) => createSeededNode(disk, identity, state))
+    if (created?.ok !== true) throw new Error('the new list was not stored')
+  }
+  const { name, items } = state.agreed.view()
+  const [now, count] = [clock.wall(), items.filter(({ heading }) => heading !== true).length]
+  await registry.putList({ room, secret, name, visitedAt: now, items: count, pending: 0, agreedAt: now, onlyHere: true })
+}
+
+/** Adds a session's commands to the outbox of `room`, under their original numbers. */
+export async function copySession(outbox: Outbox, room: string, { session, settled, commands }: OutboxSession): Promise<void> {
+  if (commands.length === 0) return
+  if (settled > 0) await outbox.settle(room, session, settled)
+  await Promise.all(commands.map(({ seq, command }) => outbox.put(room, session, seq, command)))
+}
