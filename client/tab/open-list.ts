@@ -8,7 +8,6 @@ import type { PeerPath } from '../../shared/mesh/types.ts'
 import type { Clock, TabId } from '../../shared/host/ports.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import { plainTransition, type Transition } from '../../shared/host/transition.ts'
-import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { ListClient, type ListClientEvents } from '../../shared/list-client/list-client.ts'
@@ -18,7 +17,8 @@ import { isPractice } from '../../shared/wire/share-link.ts'
 import type { Browser } from './browser.ts'
 import { bytesOf } from './encode-command.ts'
 import type { Faults } from './practice-faults.ts'
-import { KeeperControl, rememberedStop } from './keeper-request.ts'
+import type { KeeperControl } from './keeper-request.ts'
+import { ServerLink } from './server-link.ts'
 import { openInTab } from './open-in-tab.ts'
 import { configurationOf, type RaftNode } from '../../shared/raft/node.ts'
 import { decodeHello } from '../../shared/wire/hello.ts'
@@ -59,6 +59,11 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   const practice = isPractice(secret) ? await import('./practice-faults.ts') : null
   let faults: Faults | null = null
   let hasMetOlder = false
+  const link = new ServerLink(browser, secret)
+  const handleChange = (): void => {
+    link.update()
+    changed()
+  }
   const admits = (hello: Uint8Array): boolean => {
     const isMember = isOlderMember(opened?.host.main ?? null, hello)
     hasMetOlder ||= !isMember
@@ -68,25 +73,19 @@ export async function openList(browser: Browser, secret: string, changed: () => 
   const begin = (options: SupervisorOptions, mesh: LazyMesh): Promise<ListClient> => {
     faults = practice && new practice.Faults(browser.clock, mesh, () => opened?.host.cluster ?? null, changed)
     const { clock, transport } = faults ?? options
-    return ListClient.open({ ...options, clock, transport }, changed, watch)
+    return ListClient.open({ ...options, clock, transport }, handleChange, watch, link)
   }
   const opening = { secret, replication: REPLICA, settings: SETTINGS, openMesh: loadAndOpenMesh, admits }
   const { room, mesh, client, leave } = await openInTab(browser, opening, begin)
   opened = client
   const diagnostics = new IceDiagnostics(browser.clock, changed)
-  const requests = new KeepRequests({ clock: browser.clock, client, server: mesh, secret, stop: rememberedStop(room) })
-  mesh.onKeepStatus = () => {
-    requests.update()
-    changed()
-  }
-  requests.update()
   const access = new ServerAccess(browser.clock, changed)
   return {
     secret,
     room,
     client,
     mesh,
-    onServer: new KeeperControl({ server: mesh, client, requests, changed }),
+    onServer: link.connect(mesh, client, changed),
     access,
     clock: browser.clock,
     faults,
@@ -105,7 +104,7 @@ export async function openList(browser: Browser, secret: string, changed: () => 
     allowsSections: () => allowsSections(client),
     submit: (command) => client.submit(bytesOf(command, client.replica.level)),
     leave() {
-      requests.close()
+      link.close()
       access.close()
       leave()
     },

@@ -9,7 +9,7 @@ import { HeadlessMember, type HeadlessClient, type HeadlessPorts } from '../../s
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
 import { openLink, type RunningMember, type Opening } from '../../shared/supervisor/connect.ts'
 import { BUILD } from '../../shared/limits.ts'
-import type { JoinRequest } from '../../shared/signaling.ts'
+import type { JoinRequest, KeepStatus } from '../../shared/signaling.ts'
 import type { OpenPorts } from './ports.ts'
 
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
@@ -26,10 +26,17 @@ interface ServerMemberOptions
 
 export class ServerMember<L extends HeadlessClient & RunningMember> extends HeadlessMember<L> {
   readonly room: string
+  readonly #mesh: Mesh
 
-  private constructor(room: string, client: L, ports: HeadlessPorts) {
+  private constructor(room: string, mesh: Mesh, client: L, ports: HeadlessPorts) {
     super(client, ports)
     this.room = room
+    this.#mesh = mesh
+  }
+
+  /** What the signaling server last said about its own keeper for this room. */
+  get keepStatus(): KeepStatus {
+    return this.#mesh.keepStatus
   }
 
   /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
@@ -53,7 +60,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
       },
       (options) => begin(options, () => member?.update()),
     )
-    member = new ServerMember(opened.room, opened.client, {
+    member = new ServerMember(opened.room, opened.mesh, opened.client, {
       clock: ports.clock,
       onFailure,
       beginLeaving() {

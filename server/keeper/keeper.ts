@@ -3,8 +3,9 @@
  * on it (K11), and opens a list while tabs are in its room. A closed list costs only its secret in memory.
  */
 import type { Millis } from '../../shared/host/ports.ts'
-import { decideOn, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
-import { STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
+import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
+import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
+import { factIn } from '../../shared/list-client/link-records.ts'
 import { lastOf, readJournal } from '../../shared/supervisor/stored-log.ts'
 import { stateOf } from '../../shared/supervisor/node-state.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
@@ -99,7 +100,9 @@ export class Keeper implements ListKeeper {
     const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
     this.#newLists = new AddressRate('new-lists', rate, redis)
     this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
-    this.#openLists = new OpenLists({ count() {}, ...options, storage: this.#storage, secretOf: (room) => this.#secrets.get(room) })
+    const secretOf = (room: string): EditSecret | undefined => this.#secrets.get(room)
+    const onReplaced = (room: string): void => void this.#stopReplaced(room)
+    this.#openLists = new OpenLists({ count() {}, ...options, storage: this.#storage, secretOf, onReplaced })
   }
 
   /**
@@ -161,8 +164,10 @@ export class Keeper implements ListKeeper {
   }
 
   async keep(request: KeepRequest, room: string, address: string | null): Outcome {
-    const { secret } = request
+    const { secret, replaces } = request
     if (!isSecretOf(room, secret)) return 'malformed'
+    // The old list goes first, because the new one may need its place.
+    if (replaces !== undefined && replaces !== secret && isSecret(replaces)) await this.#stopReplaced(keysOf(replaces).room, address)
     const refusal = await this.#requests.run(room, () => this.#decide(room, request, secret, address))
     if (this.#decisions.all.size > this.size + this.#options.limits.stops) await this.#dropSurplusStops()
     return refusal
@@ -194,11 +199,23 @@ export class Keeper implements ListKeeper {
     await this.#storage.close()
   }
 
+  /** Deletes a list whose link was replaced, for good. Resolves once its place is free. */
+  #stopReplaced(room: string, address: string | null = null): Outcome {
+    return this.#requests.run(room, () => {
+      if (this.keeps(room)) this.#options.log('forgotten', { why: 'its link was replaced' })
+      return this.#decide(room, { on: false, isFinal: true }, this.#secrets.get(room) ?? null, address)
+    })
+  }
+
   async #load(): Promise<void> {
     await this.#decisions.load()
     for (const { room, secret, visitedAt } of (await this.#registry.lists()).toReversed()) {
       const decision = this.#decisions.get(room)
       if (decision?.remains === 'pending') continue
+      if (decision?.at === FINAL_STOP) {
+        await this.#decisions.put(room, decision, 'pending')
+        continue
+      }
       // A server version that stores no decisions started keeping this list, perhaps after a Stop that is still stored.
       if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
       this.#secrets.set(room, secret)
@@ -209,7 +226,9 @@ export class Keeper implements ListKeeper {
   /** Turns a Keep or Stop request into a decision, applies it, and publishes it to the other servers. */
   async #decide(room: string, request: Omit<KeepRequest, 'secret'>, secret: EditSecret | null, address: string | null): Outcome {
     const known = newest((await this.#others?.newest(room)) ?? null, this.#decisions.get(room))
-    const decision = decideOn(request, known, Date.now())
+    const isFinal = request.isFinal === true || known?.at === FINAL_STOP
+    if (isFinal && request.on) return 'not-stored'
+    const decision = isFinal ? { on: false, at: FINAL_STOP } : decideOn(request, known, Date.now())
     if (decision === null) return null
     const publish = (): void => this.#others?.decided(room, decision, secret)
     if (decision.on) {
@@ -291,7 +310,7 @@ export class Keeper implements ListKeeper {
     const stop = this.#decisions.get(room)
     if (stop?.remains !== 'pending') return null
     return this.#tryChange('not-forgotten', null, async () => {
-      await this.#openLists.close(room, STOP_WITHIN)
+      await this.#openLists.close(room, stop.at === FINAL_STOP ? HAND_OVER_WITHIN : STOP_WITHIN)
       // A node that was being created when the list closed is registered late, so repeat until no record is left.
       do {
         await this.#delete(room)
@@ -316,8 +335,10 @@ export class Keeper implements ListKeeper {
     return !this.#isNew && this.#registry.hasRecords(room).catch(() => true)
   }
 
-  /** Finishes failed or interrupted Stops, and forgets lists whose data never arrived. Never rejects. */
+  /** Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects. */
   async #sweep(): Promise<void> {
+    for (const room of this.#secrets.keys())
+      if (factIn(await this.#registry.nodes(room).catch(() => []), 'replaced') !== null) await this.#stopReplaced(room)
     for (const [room, { remains }] of this.#decisions.all)
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
     for (const room of this.#awaited.keys())

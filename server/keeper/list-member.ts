@@ -14,7 +14,8 @@ export type ServedList = ServerMember<ListClient>
 
 /**
  * Opens the list, and repairs it if it is damaged. For `isInServer` see `MeshOptions`. `onFailure` reports why the member must be closed.
- * `beforeLoad` is called once the journals have been checked, and may throw to refuse the list.
+ * `beforeLoad` is called once the journals have been checked, and may throw to refuse the list. `onReplaced` is called once, when
+ * the list learns that its link was replaced.
  */
 export async function serveList(
   opening: KeeperPorts,
@@ -23,18 +24,27 @@ export async function serveList(
   isInServer: boolean,
   onFailure: (reason: ReasonToClose) => void = () => {},
   beforeLoad: () => void = () => {},
+  onReplaced: () => void = () => {},
 ): Promise<ServedList> {
   const repair = new ListRepair(opening.ports, opening.problems, keysOf(secret).room)
   await repair.inspect()
   beforeLoad()
   const common = { replication: REPLICA, settings: SETTINGS, keeps: true, onFailure }
   let list: ServedList | null = null
+  let isReplaced = false
+  const update = (): void => {
+    if (list === null || isReplaced) return
+    isReplaced = list.client.link.isReplaced
+    if (isReplaced) onReplaced()
+    else repair.update(list)
+  }
   list = await ServerMember.open({ ...common, opening, secret, signalingFor, isInServer }, (options, changed) =>
     ListClient.open(options, () => {
       changed()
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
-      queueMicrotask(() => list !== null && repair.update(list))
+      queueMicrotask(update)
     }),
   )
+  queueMicrotask(update)
   return list
 }

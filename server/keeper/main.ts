@@ -36,7 +36,7 @@ await new KeeperRegistry(storage)
 const lists = links.map(({ url, secret }, at) => {
   const prefix = links.length > 1 ? `Link ${at + 1}: ` : ''
   const server = new RemoteServer(url, trusted)
-  return new RemoteList({ server, secret, clock, openPorts, onState: (state) => show(state, url, prefix) })
+  return new RemoteList({ server, secret, clock, openPorts, purge: () => storage.purge(), onState: (state) => show(state, url, prefix) })
 })
 closeOnSignals(close)
 await Promise.all(lists.map((list) => list.run()))
@@ -52,6 +52,8 @@ function show(state: RemoteListState, url: string, prefix: string): void {
       return print(`${prefix}This computer keeps a list of ${url} in ${folder}, as long as this program runs.`)
     case 'waiting':
       return print(`${prefix}Connected to ${url}. There is no copy here yet: it arrives when a device with the list has it open.`)
+    case 'replaced':
+      return print(`${prefix}The link was replaced, and the list is deleted from ${folder}. Run this program with the new link to keep it.`)
     case 'unreachable':
       return warn(`${prefix}Cannot connect to ${url}: ${state.why}`)
     case 'failed':

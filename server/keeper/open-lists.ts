@@ -23,6 +23,8 @@ interface OpenListsOptions {
   readonly limits: OpenListLimits
   /** Undefined if the list is not kept. */
   readonly secretOf: (room: string) => EditSecret | undefined
+  /** Called when an open list learns that its link was replaced. */
+  readonly onReplaced?: (room: string) => void
   readonly takeSeat: TakeSeat
   readonly log: Logger
   readonly count: (event: string) => void
@@ -149,7 +151,7 @@ export class OpenLists {
   }
 
   async #load(list: OpenList): Promise<ServedList | null> {
-    const { storage, secretOf, log } = this.#options
+    const { storage, secretOf, onReplaced, log } = this.#options
     const secret = secretOf(list.room)
     if (secret === undefined || !this.#isOpen(list)) return null
     const opening = this.#openPorts()
@@ -165,7 +167,8 @@ export class OpenLists {
     try {
       if (!(await storage.hasSpace())) throw new Error('the disk is nearly full')
       await this.#measureFolder()
-      list.member = await serveList({ ...opening, ports: { ...opening.ports, disk } }, secret, signalingFor, true, onFailure, beforeLoad)
+      const metered = { ...opening, ports: { ...opening.ports, disk } }
+      list.member = await serveList(metered, secret, signalingFor, true, onFailure, beforeLoad, () => onReplaced?.(list.room))
       measure()
       return this.#isOpen(list) ? list.member : null
     } catch (error) {

@@ -1,6 +1,8 @@
 /** Runs one list for `flotilla keep`. Reports `kept` only once a copy is stored, and isolates its failures from the other lists. */
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
+import { FINAL_STOP } from '../../shared/keeper/decision.ts'
+import { factIn, isLinkRecord, putFact } from '../../shared/list-client/link-records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { EditSecret } from '../../shared/wire/share-link.ts'
 import { reasonOf } from '../log.ts'
@@ -10,13 +12,17 @@ import type { RemoteServer } from './remote-server.ts'
 import { serveList, type ServedList } from './list-member.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose } from './headless-member.ts'
 
-export type RemoteListState = { readonly is: 'kept' | 'waiting' } | { readonly is: 'unreachable' | 'failed'; readonly why: string }
+export type RemoteListState =
+  | { readonly is: 'kept' | 'waiting' | 'replaced' }
+  | { readonly is: 'unreachable' | 'failed'; readonly why: string }
 
 interface RemoteListOptions {
   readonly server: RemoteServer
   readonly secret: EditSecret
   readonly clock: Clock
   readonly openPorts: () => KeeperPorts
+  /** Removes the bytes of deleted records from the folder's files. */
+  readonly purge: () => Promise<void>
   /** Called when the state changes. */
   readonly onState: (state: RemoteListState) => void
 }
@@ -76,6 +82,8 @@ export class RemoteList {
   async #serve(wasRestored: boolean): Promise<ReasonToClose | null> {
     const { server, secret, clock, openPorts } = this.#options
     const opening = openPorts()
+    const isDeleted = await this.#deleteIfReplaced(opening).catch(() => false)
+    if (this.#isClosed) return null
     const closeReasons: ReasonToClose[] = []
     const signalingFor = signalingAt(server.url, clock, server.agent)
     this.#opened = serveList(opening, secret, signalingFor, false, (reason) => void closeReasons.push(reason)).catch((error: unknown) => {
@@ -86,22 +94,39 @@ export class RemoteList {
     const list = await this.#opened
     if (list === null) return null
     if (wasRestored) list.forceWhenPossible()
-    await this.#watch(list, opening, () => closeReasons.length > 0)
+    const mustDelete = (): boolean => !isDeleted && list.client.link.isReplaced
+    await this.#watch(list, opening, () => closeReasons.length > 0 || mustDelete())
     const [reason = null] = closeReasons
-    if (reason === null || this.#isClosed) return null
-    this.#report({ is: 'failed', why: CLOSE_REASON_TEXTS[reason] })
-    this.#opened = list.close(0).then(() => null)
+    if (this.#isClosed) return null
+    if (reason !== null) this.#report({ is: 'failed', why: CLOSE_REASON_TEXTS[reason] })
+    this.#opened = list.close(reason === null ? HAND_OVER_WITHIN : 0).then(() => null)
     await this.#opened
     return reason
   }
 
-  async #watch(list: ServedList, { ports }: KeeperPorts, hasFailed: () => boolean): Promise<void> {
+  /** Deletes a closed list whose link was replaced. Only that fact stays, so the member can still tell it to devices with the old link. */
+  async #deleteIfReplaced({ ports: { registry, disk } }: KeeperPorts): Promise<boolean> {
+    const { room } = keysOf(this.#options.secret)
+    const records = await registry.nodes(room)
+    const successor = factIn(records, 'replaced')
+    if (successor === null) return false
+    for (const record of records) if (!isLinkRecord(record)) await disk.remove(record.node)
+    await registry.forgetList(room)
+    await putFact(registry, room, 'replaced', successor)
+    await this.#options.purge()
+    this.#report({ is: 'replaced' })
+    return true
+  }
+
+  async #watch(list: ServedList, { ports }: KeeperPorts, mustClose: () => boolean): Promise<void> {
     const { server, secret, clock } = this.#options
     let probeAt = clock.now() + PROBE_EVERY
     let isListed = false
     for (;;) {
       await this.#sleep(CHECK_EVERY)
-      if (this.#isClosed || hasFailed()) return
+      if (list.keepStatus.decidedAt === FINAL_STOP) list.client.link.handleServerReport()
+      if (this.#isClosed || mustClose()) return
+      if (list.client.link.isReplaced) continue
       const { signaling, id, voters, learners } = list.client.status
       // The log entry that adds this node as a member comes after all of the list's earlier data.
       const hasArrived = id !== null && [...voters, ...learners].includes(id)

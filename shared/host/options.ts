@@ -20,7 +20,7 @@ export interface HostOptions {
   /** True if the tab is visible. Call `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
   /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
-  readonly shows?: (() => string) | undefined
+  readonly shows?: (() => string | undefined) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
   /** Rooms only: handles a frame with which members compare their clocks. */

@@ -7,6 +7,9 @@ export interface KeepDecision {
   readonly at: number
 }
 
+/** The number of the Stop for a list whose link was replaced. It is the highest that Redis records allow, so no Keep overrules it. */
+export const FINAL_STOP = 999_999_999_999_999
+
 /** True if `decision` replaces `known`. Of two with the same number, Stop wins. */
 export function isNewer(decision: KeepDecision, known: KeepDecision | null): boolean {
   return known === null || decision.at > known.at || (decision.at === known.at && known.on && !decision.on)

@@ -47,7 +47,7 @@ export interface SupervisorOptions extends SupervisorPorts {
   /** True if the tab is visible. Call the host's `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
   /** See `HostOptions`. */
-  readonly shows?: (() => string) | undefined
+  readonly shows?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** See `HostOptions`. */

@@ -53,7 +53,7 @@ const OPTIONAL = {
   activity: oneOf(['active', 'idle', 'resting']),
   /** The current level of the sender's cluster. Sent together with `led`. */
   level: uint,
-  /** The app's presence data for this tab's user, in the app's own format. Absent for lists. */
+  /** The app's presence data for this tab's user, in the app's own format. A list uses it to announce a replaced link. */
   shows: text(LIMITS.helloBytes),
   /** Identifies a room's app, so that its developer can be warned of a mix-up. Absent for lists and in older builds. */
   app: text(LIMITS.helloBytes),
