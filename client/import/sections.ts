@@ -28,7 +28,10 @@ export function sectionTitle(column: string, value: string): string {
 export function groupBySection(entries: readonly { readonly item: NewItem; readonly section: string }[]): readonly NewItem[] {
   const groups = new Map<string, NewItem[]>([['', []]])
   for (const { item, section } of entries) {
-    const key = section.normalize('NFKC').toLowerCase().replace(/(?<=.)[.。]$/, '')
+    const key = section
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/(?<=.)[.。]$/, '')
     if (!groups.has(key)) groups.set(key, [headingOf(section)])
     groups.get(key)!.push(item)
   }

@@ -23,8 +23,26 @@ describe('a typed heading', () => {
   })
 
   test.each([
-    ...['Dairy', '#1 pencil', '#hashtag', '#', ':', '# :', '12:', 'Note: soy', 'std::', 'https:', 'see http:', 'D:', '):', 'thanks (:'],
-    ...['Ask Kim whether we still need any of these:', '[ ] Dairy:', '☑ Dairy:', '- Dairy:', '# [x] Dairy', 'Milk\nDairy:'],
+    'Dairy',
+    '#1 pencil',
+    '#hashtag',
+    '#',
+    ':',
+    '# :',
+    '12:',
+    'Note: soy',
+    'std::',
+    'https:',
+    'see http:',
+    'D:',
+    '):',
+    'thanks (:',
+    'Ask Kim whether we still need any of these:',
+    '[ ] Dairy:',
+    '☑ Dairy:',
+    '- Dairy:',
+    '# [x] Dairy',
+    'Milk\nDairy:',
   ])('%j is not a heading', (line) => {
     expect(parseHeading(line)).toBeNull()
   })
