@@ -78,14 +78,14 @@ export class Memory {
     const inside: Entry[] = []
     for (const entry of this.#entries.values()) {
       const { search } = entry.keys
-      if (!terms.every((term) => search.includes(term))) continue
+      if (!terms.every((term) => search.includes(term)) || list.hasOpen(entry.keys.duplicate)) continue
       const others = terms.filter((term) => !startsWord(search, term))
       if (others.length === 0) atStart.push(entry)
       else if (others.every((term) => term.length >= INSIDE_WORD_MIN)) inside.push(entry)
     }
     const found: Suggestion[] = []
     for (const entry of [...atStart.toSorted(byFrequency), ...inside.toSorted(byFrequency)]) {
-      if (list.hasOpen(entry.keys.duplicate) || this.#isTypo(entry)) continue
+      if (this.#isTypo(entry)) continue
       if (found.push({ text: entry.text, heading: this.headingOf(entry.text, list) }) === SUGGESTIONS_MAX) break
     }
     return found
