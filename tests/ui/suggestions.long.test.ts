@@ -22,9 +22,14 @@ const rows = (page: Page): Promise<string> =>
 async function secondWeek(phone = false): Promise<Page> {
   const page = await openPage('state=empty', phone)
   await page.evaluate(() => {
-    const items = ['Dairy', 'Herbs', 'Bakery'].map(
-      (text): Item => ({ id: text, text, heading: true, revision: 1, done: false, standing: { is: 'agreed' } }),
-    )
+    const items = ['Dairy', 'Herbs', 'Bakery'].map((text): Item => ({
+      id: text,
+      text,
+      heading: true,
+      revision: 1,
+      done: false,
+      standing: { is: 'agreed' },
+    }))
     const was = (text: string, times: number, id: string): RememberedItem => ({ text, times, section: { id, text: id }, isBrief: false })
     const remembered = [was('Milk', 3, 'Dairy'), was('Mint', 1, 'Herbs'), was('牛乳パック', 1, 'Dairy')]
     const { screen } = window.fake
@@ -55,7 +60,9 @@ test('Enter adds the typed text unless an arrow key has chosen a suggestion, and
   await page.keyboard.press('Escape')
   expect(await addBox(page).getAttribute('aria-expanded')).toBe('false')
   await page.keyboard.press('ArrowDown')
-  expect(await addBox(page).getAttribute('aria-activedescendant')).toBe(await page.getByRole('option', { selected: true }).getAttribute('id'))
+  expect(await addBox(page).getAttribute('aria-activedescendant')).toBe(
+    await page.getByRole('option', { selected: true }).getAttribute('id'),
+  )
   expect(await addBox(page).inputValue()).toBe('min')
   await page.keyboard.press('Enter')
   expect(await rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi')
@@ -71,7 +78,8 @@ test('suggestions appear during IME composition and leave its keys and text alon
   const page = await secondWeek()
   const cdp = await page.context().newCDPSession(page)
   await cdp.send('Input.imeSetComposition', { text: '牛乳', selectionStart: 2, selectionEnd: 2 })
-  for (const key of ['ArrowDown', 'Escape', 'Enter']) await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, windowsVirtualKeyCode: 229 })
+  for (const key of ['ArrowDown', 'Escape', 'Enter'])
+    await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, windowsVirtualKeyCode: 229 })
   expect(await page.getByRole('option', { selected: false }).count()).toBe(1)
   await cdp.send('Input.insertText', { text: '牛乳' })
   await page.keyboard.press('Enter')
