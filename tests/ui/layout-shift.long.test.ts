@@ -75,6 +75,7 @@ const RECOVERY_STATES = ['alone', 'go-on', 'alone', 'device-back', 'alone']
 const ELSEWHERE = [
   'front',
   'front-class',
+  'sections',
   'class',
   'first',
   'problem',
