@@ -219,12 +219,13 @@ describe('UI 8 screen reader announcements', () => {
     expect(describeActivity(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
   })
 
-  test('an announcement names a heading instead of counting it, and reports a sort', () => {
+  test('announcements and the summary of missed changes do not count a heading as an item, and report a sort', () => {
     const added = { number: 1, by: BEN, did: 'added', item: 'a', what: 'Milk' } as const
     const heading = { ...added, item: 'b', what: 'Dairy', heading: true } as const
     const sorted = { ...added, did: 'sorted', item: null, what: '' } as const
     const news = [heading, added, { ...added, item: 'c' }, sorted]
     expect(describeActivity(news, 'Ana')).toBe('Ben added Dairy. Ben added 2 items. Ben sorted the list.')
+    expect(summarizeChanges(news, 0, 0)).toMatch(/ added 2 and sorted the list$/)
   })
 })
 

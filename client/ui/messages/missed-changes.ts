@@ -24,7 +24,9 @@ export function summarizeChanges(changes: readonly ActivityEntry[], from: Millis
     string | null,
     { readonly by: Person | null; readonly did: Map<ActivityEntry['did'], Set<string | null | number>> }
   >()
-  for (const { by, did, item, number } of changes) {
+  // Headings are not items, so they count only if nothing else changed.
+  const counted = changes.every(({ heading }) => heading) ? changes : changes.filter(({ heading }) => !heading)
+  for (const { by, did, item, number } of counted) {
     const person = people.get(by?.id ?? null) ?? { by, did: new Map<ActivityEntry['did'], Set<string | null | number>>() }
     people.set(by?.id ?? null, person)
     person.did.set(did, (person.did.get(did) ?? new Set()).add(item ?? number))
