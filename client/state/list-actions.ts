@@ -1,15 +1,19 @@
 /** Dispatches the user's actions on the open list. */
 import { moveCaret } from '../../shared/list-client/queries.ts'
-import type { ItemId, Action, RecoveryAction } from '../view.ts'
+import type { ItemId, Action } from '../view.ts'
 import type { Edits } from './edits.ts'
 import { restoreTextCommands } from './item-history.ts'
 import type { ListState } from './list-state.ts'
 import type { PageAction } from './page-actions.ts'
 
 /** The actions that concern the list's cluster and its notices, not its items. */
-type ClusterAction = RecoveryAction | Extract<Action, { do: 'dismiss-notice' | 'end-lab' }>
+const CLUSTER_ACTIONS = ['dismiss-notice', 'keep-on-server', 'end-lab', 'go-on', 'use-that', 'fine', 'seen-back'] as const
+type ClusterAction = Extract<Action, { do: (typeof CLUSTER_ACTIONS)[number] }>
+
+const isClusterAction = (action: Action): action is ClusterAction => CLUSTER_ACTIONS.some((one) => one === action.do)
 
 export function dispatchListAction(list: ListState, action: Exclude<Action, PageAction>): void {
+  if (isClusterAction(action)) return dispatchClusterAction(list, action)
   const { edits } = list
   switch (action.do) {
     case 'add':
@@ -61,7 +65,7 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
     case 'dismiss-toast':
       return edits.dismissToast(action.toast)
     default:
-      return dispatchClusterAction(list, action)
+      return action satisfies never
   }
 }
 
