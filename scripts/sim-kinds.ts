@@ -9,7 +9,7 @@ import type { RunResult } from '../tests/sim/harness/run-result.ts'
 import type { Trace } from '../shared/sim/simulation.ts'
 import { runMeshSeed } from '../tests/sim/mesh/run.ts'
 
-export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'restore' | 'rooms'
+export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'sections' | 'restore' | 'rooms'
 export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult
 
 export const runIn: Readonly<Record<SimulationKind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyResult>>> = {
@@ -17,6 +17,7 @@ export const runIn: Readonly<Record<SimulationKind, (options: { readonly seed: n
   bare: runCoreSeed,
   mesh: runMeshSeed,
   parted: runQuorumLossSeed,
+  sections: (options) => runQuorumLossSeed({ ...options, hasSections: true }),
   restore: runRecoverySeed,
   rooms: runRoomRecoverySeed,
 }

@@ -9,6 +9,7 @@
 //   npm run sim -- --bare ...            the Raft core only, without tabs, encoding and list
 //   npm run sim -- --mesh ...            with the real mesh, including relays
 //   npm run sim -- --parted ...          quorum loss: devices are lost and users force new clusters
+//   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
 //   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
 import { writeFileSync } from 'node:fs'
@@ -34,6 +35,7 @@ const { values } = parseArgs({
     bare: { type: 'boolean', default: false },
     mesh: { type: 'boolean', default: false },
     parted: { type: 'boolean', default: false },
+    sections: { type: 'boolean', default: false },
     restore: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
@@ -46,7 +48,7 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: SimulationKind = (['bare', 'mesh', 'parted', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
+const kind: SimulationKind = (['bare', 'mesh', 'parted', 'sections', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)

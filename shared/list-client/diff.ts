@@ -6,17 +6,22 @@ import { COMMANDS, sessionOf, type Command, type CommandId, type ItemId, type Co
 import type { Conflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
 import { changedBy, type Setters, type Slot } from '../list/order.ts'
+import { headingOf } from '../list/sections.ts'
+import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand } from '../list/union.ts'
 import { LIMITS, TAKE_LEVEL } from '../limits.ts'
+import { diffOrders, needsMergedOrder, type Diverged } from './order-diff.ts'
 
 export type { Conflict } from '../list/conflicts.ts'
 
 export interface ListDiff {
   /**
-   * To be applied together and in this order. All except additions have a guard (`Back`): they change only values that are still as
-   * compared, and attribute them to the commands of the old state.
+   * To be applied together and in this order. All except `add` and `clear` have a guard (`Back`): they change only values that are
+   * still as compared, and attribute them to the commands of the old state.
    */
   readonly commands: readonly IdentifiedCommand[]
+  /** The merged order of a list that has headings or was sorted. Null if it does not change, or if the commands establish it. */
+  readonly order: UnionOrder | null
   /** Each id names the commands that set the old value. */
   readonly conflicts: readonly Conflict[]
   /** For each conflict, the commands of the old state that lost. */
@@ -36,6 +41,8 @@ type Winner = 'old' | 'new' | 'conflict'
 
 type Content = 'text' | 'done' | 'holder'
 
+type ItemCommand = Extract<Command, { readonly id: ItemId }>
+
 class Comparison {
   readonly #old: State
   readonly #now: State
@@ -53,6 +60,9 @@ class Comparison {
   readonly #causes = new Map<Conflict, readonly CommandId[]>()
   /** The ids of the items that the commands add to the new state. */
   readonly #added = new Set<ItemId>()
+  readonly #diverged: Diverged
+  /** True if the union carries the merged order. Its moves then only update the setters. */
+  readonly #mergesOrder: boolean
 
   constructor(old: State, now: State, shared: number) {
     this.#old = old
@@ -60,10 +70,19 @@ class Comparison {
     this.#shared = shared
     this.#contents = now.level < TAKE_LEVEL ? ['text', 'done'] : ['text', 'done', 'holder']
     this.#freeSlots = LIMITS.items - now.agreed.size
+    this.#diverged = {
+      old: old.agreed,
+      now: now.agreed,
+      oldLevel: old.level,
+      isOnlyIn: (side, id) => (side === 'old' ? this.#hasSeen(now, id, old) : this.#hasSeen(old, id, now)) === 'no',
+      isOldNewer: (there, here) => this.#pickWinner(there, here) === 'old',
+    }
+    this.#mergesOrder = needsMergedOrder(this.#diverged)
   }
 
   result(): ListDiff {
     this.#compareNames()
+    this.#compareClears()
     const [old, now] = [this.#old.agreed.order, this.#now.agreed.order]
     for (let slot = old.first; slot !== null; slot = slot.next) {
       const there = now.find(slot.item.id)
@@ -73,8 +92,10 @@ class Comparison {
     for (let slot = now.first; slot !== null; slot = slot.next) {
       if (!slot.deleted && old.find(slot.item.id) === null) this.#compareWithForgotten(slot)
     }
+    const commands = [...this.#restored, ...this.#commands, ...this.#deleted]
     return {
-      commands: [...this.#restored, ...this.#commands, ...this.#deleted],
+      commands,
+      order: this.#mergesOrder ? diffOrders(this.#diverged, commands) : null,
       conflicts: [...this.#causes.keys()],
       causes: this.#causes,
     }
@@ -92,6 +113,12 @@ class Comparison {
     if (winner === 'old') this.#commands.push({ id, command: { type: 'rename', name, ...back } })
   }
 
+  /** The clear precedes the additions, so that items that the old state got after it are still suggested. */
+  #compareClears(): void {
+    const id = this.#old.agreed.clearedBy
+    if (id !== null && this.#diverged.isOnlyIn('old', id)) this.#commands.push({ id, command: { type: 'clear' } })
+  }
+
   #compareItems(old: Slot, now: Slot): void {
     const presence = this.#pickSlotWinner('presence', old, now)
     if (old.deleted !== now.deleted && !this.#adoptsPresence(presence, old, now)) return
@@ -100,12 +127,17 @@ class Comparison {
     const first = this.#commands.length
     if (old.deleted && now.deleted) this.#compareDeleted(old, now)
     else {
-      this.#compare('text', old, now, old.item.text !== now.item.text)
-      this.#compare('done', old, now, old.item.done !== now.item.done)
+      this.#compare('text', old, now, differs('text', old, now))
+      this.#compare('done', old, now, differs('done', old, now))
       this.#compareHolders(old, now)
     }
-    if (!old.deleted) this.#compare('place', old, now, this.#above(old) !== aboveIn(now, this.#old.agreed))
-    if (presence === 'old' && old.deleted) this.#delete(old, now, this.#commands.slice(first))
+    if (!old.deleted) this.#compare('place', old, now, this.#isElsewhere(old, now))
+    if (presence === 'old' && old.deleted) this.#delete(old, now, first)
+  }
+
+  #isElsewhere(old: Slot, now: Slot): boolean {
+    if (old.item.heading) return headingOf(old.previous)?.item.id !== headingOf(now.previous)?.item.id
+    return this.#above(old) !== aboveIn(now, this.#old.agreed)
   }
 
   /**
@@ -113,14 +145,15 @@ class Comparison {
    * so it is restored and deleted again.
    */
   #compareDeleted(old: Slot, now: Slot): void {
-    const newer = this.#contents.filter((what) => old.item[what] !== now.item[what] && this.#pickSlotWinner(what, old, now) === 'old')
+    const contents = this.#contents.filter((what) => what !== 'holder' || !this.#becomesHeading(old, now))
+    const newer = contents.filter((what) => differs(what, old, now) && this.#pickSlotWinner(what, old, now) === 'old')
     if (newer.length === 0) return
-    if (this.#freeSlots-- <= 0) return this.#conflict('presence', changersOf(old), ...restoreCommands(old))
+    if (this.#freeSlots-- <= 0) return this.#conflict('presence', changersOf(old), ...restoreCommands(old, now))
     const id = changedBy(old, newer[0]!) // Not empty.
     const back = { from: now.setBy.presence, to: now.setBy.presence }
     this.#restored.push({ id, command: { type: 'restore', id: old.item.id, back } })
     for (const what of newer) this.#set(what, old, now)
-    this.#deleted.push({ id, command: { type: 'delete', id: old.item.id, back } })
+    this.#deleted.push({ id, command: { ...this.#deletionOf(old), back } })
   }
 
   /**
@@ -130,7 +163,8 @@ class Comparison {
   #adoptsPresence(presence: Winner, old: Slot, now: Slot): boolean {
     if (!old.deleted) {
       const isRestored = presence === 'old' && this.#freeSlots-- > 0
-      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old))) this.#conflict('presence', changersOf(old), ...restoreCommands(old))
+      if (!isRestored && !(presence === 'new' && this.#isAllSeen(old)))
+        this.#conflict('presence', changersOf(old), ...restoreCommands(old, now))
       return isRestored
     }
     // A deletion counts only if its author had seen all changes of the item in the new state.
@@ -141,12 +175,14 @@ class Comparison {
   }
 
   /** Even an equal value adopts the old state's setter id, because a third copy may have another value. */
-  #compare(what: Exclude<keyof Setters, 'presence'>, old: Slot, now: Slot, differs: boolean): void {
+  #compare(what: Exclude<keyof Setters, 'presence'>, old: Slot, now: Slot, isDifferent: boolean): void {
     const winner = this.#pickSlotWinner(what, old, now)
     if (winner === 'old') this.#set(what, old, now)
     // An edit is merged with the current text, so the same edit may have different results in two clusters.
     const isMerged = what === 'text' && changedBy(old, what) === changedBy(now, what)
-    if ((winner === 'conflict' || isMerged) && differs) this.#conflict(what, [changedBy(old, what)], this.#commandFor(what, old))
+    if ((winner !== 'conflict' && !isMerged) || !isDifferent) return
+    const use: Command = what === 'place' ? { type: 'move', id: old.item.id, ...this.#placeOf(old) } : this.#commandFor(what, old)
+    this.#conflict(what, [changedBy(old, what)], use)
   }
 
   /** A take in the old state is no conflict if the item is free in the new one. Below level 4 there are no takes. */
@@ -154,6 +190,11 @@ class Comparison {
     if (this.#now.level < TAKE_LEVEL) return
     const [had, has] = [old.item.holder, now.item.holder]
     const isNew = this.#hasSeen(this.#now, changedBy(old, 'holder'), this.#old) === 'no'
+    if (had !== undefined && this.#becomesHeading(old, now)) {
+      // A heading cannot be taken.
+      if (isNew) this.#conflict('holder', [changedBy(old, 'holder')], conversionTo(old))
+      return
+    }
     // An undo in the new state may have reinstated the same take that the old state has since released.
     const isGivenBack = had === undefined && has !== undefined && this.#hasSeen(this.#old, has, this.#now) === 'yes'
     if (isNew && isGivenBack) return this.#set('holder', old, now)
@@ -161,15 +202,20 @@ class Comparison {
     else this.#compare('holder', old, now, had !== undefined && had !== has)
   }
 
+  /** True if the item is a heading after the union. */
+  #becomesHeading(old: Slot, now: Slot): boolean {
+    return (this.#pickSlotWinner('done', old, now) === 'old' ? old : now).item.heading === true
+  }
+
   /** For an item that the new state lacks: it never saw it, refused it, or has evicted its tombstone. */
   #compareWithNone(old: Slot): void {
-    const { id, text } = old.item
+    const { id, text, heading } = old.item
     // Deleted items are added too, because a copy from before the deletion may be merged later.
     const isNew = this.#hasSeen(this.#now, id, this.#old) === 'no'
     if (isNew && this.#freeSlots-- > 0) return this.#add(old)
     if (old.deleted) return
     const isForgotten = !isNew && this.#now.agreed.tombstones.size >= LIMITS.tombstones && this.#isAllSeen(old)
-    if (!isForgotten) this.#conflict('presence', changersOf(old), { type: 'add', after: this.#above(old), text })
+    if (!isForgotten) this.#conflict('presence', changersOf(old), { type: 'add', ...this.#placeOf(old), text, ...(heading && { heading }) })
   }
 
   /**
@@ -210,10 +256,14 @@ class Comparison {
   }
 
   #add(old: Slot): void {
-    const { id } = old.item
+    const { id, heading } = old.item
     // Add with the first text, so that the following edit puts it into the item's history.
     const text = this.#old.agreed.past?.firstText(id) ?? old.item.text
-    this.#commands.push({ id, command: { type: 'add', after: this.#above(old), text } })
+    const { clearedBy } = this.#now.agreed
+    // A clear in the new state also covers the items that the old state deleted without having seen it.
+    const cleared = old.cleared || (old.deleted && clearedBy !== null && this.#diverged.isOnlyIn('now', clearedBy))
+    const flags = { ...(heading && { heading }), ...(cleared && { cleared }) }
+    this.#commands.push({ id, command: { type: 'add', after: this.#above(old), text, ...flags } })
     this.#added.add(id)
     const initialSetters = { text: id, done: id, place: id, presence: id, holder: id }
     for (const what of ['text', 'done', 'place', 'presence', 'holder'] as const)
@@ -223,13 +273,16 @@ class Comparison {
 
   /**
    * Deletes an item whose deleter had seen all its changes. Guards make the union fail, and the comparison repeat, if the item is edited,
-   * ticked or taken first. `changes` are the union's commands for this item, which already have guards.
+   * ticked or taken first. The commands from index `first` on change this item, and have guards already.
    */
-  #delete(old: Slot, now: Slot, changes: readonly IdentifiedCommand[]): void {
+  #delete(old: Slot, now: Slot, first: number): void {
+    // The guards go first, because the guard of a take would be refused after a conversion.
+    const changes = this.#commands.splice(first)
     for (const what of this.#contents) {
       const isGuarded = now.deleted || changes.some(({ command }) => COMMANDS[command.type].sets === what)
       if (!isGuarded) this.#guard(what, now, changedBy(old, 'presence'))
     }
+    this.#commands.push(...changes)
     this.#set('presence', old, now)
   }
 
@@ -240,8 +293,25 @@ class Comparison {
   }
 
   #set(what: keyof Setters, old: Slot, now: Pick<Slot, 'setBy'>): void {
+    if (what === 'done' && !old.item.heading && this.#setWithHolder(old)) return
     const isLast = what === 'presence' && old.deleted
     ;(isLast ? this.#deleted : this.#commands).push(this.#named(what, old, now))
+  }
+
+  /**
+   * Conversions drop and reinstate a take without changing its setter. If they made the holders differ, this converts the item to a heading
+   * and back, with the old state's tick and holder, and returns true.
+   */
+  #setWithHolder(old: Slot): boolean {
+    const now = this.#now.agreed.order.find(old.item.id)
+    if (now === null || changedBy(old, 'holder') !== changedBy(now, 'holder') || !differs('holder', old, now)) return false
+    const [id, from] = [changedBy(old, 'done'), now.setBy.done]
+    const taken = old.item.holder !== undefined && { wasTaken: true as const }
+    this.#commands.push(
+      { id, command: { type: 'convert', id: old.item.id, heading: true, back: { from, to: from } } },
+      { id, command: { ...conversionTo(old), ...taken, back: { from, to: old.setBy.done } } },
+    )
+    return true
   }
 
   #named(what: keyof Setters, old: Slot, { setBy }: Pick<Slot, 'setBy'>): IdentifiedCommand {
@@ -249,14 +319,24 @@ class Comparison {
     return { id: changedBy(old, what), command: { ...this.#commandFor(what, old), back } }
   }
 
-  #commandFor(what: keyof Setters, old: Slot): Exclude<Command, { type: 'add' | 'skip' | 'rename' }> {
-    const { id, text, revision, done, holder } = old.item
+  #commandFor(what: keyof Setters, old: Slot): ItemCommand {
+    const { id, text, revision, holder } = old.item
+    const now = this.#now.agreed.order.find(id)
     if (what === 'text') return { type: 'edit', id, revision, text }
-    if (what === 'done') return { type: 'check', id, done }
-    if (what === 'place') return { type: 'move', id, after: this.#above(old) }
-    if (what === 'holder')
-      return { type: 'take', id, taken: holder !== undefined, from: this.#now.agreed.order.find(id)?.item.holder ?? null }
-    return { type: old.deleted ? 'delete' : 'restore', id }
+    if (what === 'done') return tickOrConversion(old, now)
+    if (what === 'place') return { type: 'move', id, after: this.#mergesOrder ? id : this.#above(old) }
+    if (what === 'holder') return { type: 'take', id, taken: holder !== undefined, from: now?.item.holder ?? null }
+    return old.deleted ? this.#deletionOf(old) : { type: 'restore', id }
+  }
+
+  #deletionOf({ item: { id }, lastSection }: Slot): Command & { type: 'delete' } {
+    return { type: 'delete', id, ...(this.#mergesOrder && { section: lastSection }) }
+  }
+
+  /** Where the old state has the item. With its section, that place is found even if the anchor has moved. */
+  #placeOf(old: Slot): { readonly after: ItemId | null; readonly section?: ItemId | null } {
+    const hasSection = this.#old.agreed.hasHeadings && !old.item.heading
+    return { after: this.#above(old), ...(hasSection && { section: headingOf(old)?.item.id ?? null }) }
   }
 
   /** The nearest item above that the new state also has. Deleted items are not used as anchors. */
@@ -270,6 +350,8 @@ class Comparison {
 
   #pickSlotWinner(what: keyof Setters, old: Slot, now: Slot): Winner {
     const winner = this.#pickWinner(changedBy(old, what), changedBy(now, what))
+    const dropsTake = what === 'done' && winner === 'old' && old.item.heading && now.item.holder !== undefined
+    if (dropsTake && this.#hasSeen(this.#old, changedBy(now, 'holder'), this.#now) !== 'yes') return 'conflict'
     const [from, to] = winner === 'old' ? [this.#now, this.#old] : [this.#old, this.#now]
     return what === 'text' && hasUnseenWords(from, old.item.id, to) ? 'conflict' : winner
   }
@@ -310,12 +392,23 @@ function changersOf(slot: Slot): readonly CommandId[] {
 }
 
 /** The commands that restore the contents of an item that the new state deleted. */
-function restoreCommands({ item: { id, text, revision, done } }: Slot): readonly Command[] {
-  return [
-    { type: 'restore', id },
-    { type: 'edit', id, revision, text },
-    { type: 'check', id, done },
-  ]
+function restoreCommands(old: Slot, now: Slot): readonly Command[] {
+  const { id, text, revision } = old.item
+  return [{ type: 'restore', id }, { type: 'edit', id, revision, text }, tickOrConversion(old, now)]
+}
+
+/** Open, done and heading are one value. */
+function differs(what: Content, { item: old }: Slot, { item: now }: Slot): boolean {
+  return old[what] !== now[what] || (what === 'done' && old.heading !== now.heading)
+}
+
+/** The command that makes `now` open, done or a heading, as `old` is. */
+function tickOrConversion(old: Slot, now: Slot | null): ItemCommand {
+  return old.item.heading || now?.item.heading ? conversionTo(old) : { type: 'check', id: old.item.id, done: old.item.done }
+}
+
+function conversionTo({ item: { id, heading, done } }: Slot): Command & { type: 'convert' } {
+  return { type: 'convert', id, heading: heading === true, ...(done && { wasDone: true }) }
 }
 
 // Which commands of one state another state has seen.

@@ -45,7 +45,10 @@ export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWa
       return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, labelOf: commandLabel }
     },
     advanceTimeCommand: emptyUnion,
-    hasAll: (now, { replica }) => diffLists(replica, now, 0).commands.length === 0,
+    hasAll(now, { replica }) {
+      const { commands, order } = diffLists(replica, now, 0)
+      return commands.length === 0 && order === null
+    },
     missingCommands: unionSessions,
   }
 }
@@ -75,10 +78,12 @@ async function unionSessions({
   const person = await registry.person()
   const {
     commands,
+    waitsForLevel,
     retakes,
     unrecorded: conflicts,
     conflicting,
   } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
+  if (waitsForLevel) return null
   if (commands.length === 0) for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.

@@ -38,12 +38,12 @@ export function shownTo({ person, present }: Viewer, conflicts: readonly Recorde
 export function applicable(conflict: RecordedConflict, list: List): readonly Command[] | null {
   const { use, authors } = conflict
   const [first] = use
-  if (first === undefined || first.type === 'skip') return null
+  if (first === undefined || first.type === 'skip' || first.type === 'sort' || first.type === 'clear') return null
   if (first.type === 'rename') return first.name === list.name ? null : use
   if (first.type === 'add') return first.after === null || list.order.find(first.after) !== null ? use : [{ ...first, after: END }]
   const slot = list.order.find(first.id)
   // A text is still offered after its item was deleted, because the deleting user may never have seen that text.
-  if (slot === null) return first.type === 'edit' || first.type === 'restore' ? [{ type: 'add', after: END, text: textOf(conflict) }] : null
+  if (slot === null) return first.type === 'edit' || first.type === 'restore' ? [additionOf(conflict)] : null
   const isSetByAuthor = (what: keyof Setters): boolean => {
     const by = changedBy(slot, what)
     return by !== slot.item.id && authors.includes(personOf(sessionOf(by)?.[0] ?? by))
@@ -51,12 +51,19 @@ export function applicable(conflict: RecordedConflict, list: List): readonly Com
   if (!use.some((command) => wouldChange(command, slot))) return null
   if (first.type === 'restore') return use
   if (slot.deleted) return first.type === 'edit' && !isSetByAuthor('presence') ? [{ type: 'restore', id: first.id }, first] : null
-  if (first.type === 'take') return isSetByAuthor('holder') ? null : [{ ...first, from: slot.item.holder ?? null }]
+  if (first.type === 'check' && slot.item.heading) return [{ type: 'convert', id: first.id, heading: false, wasDone: true }]
+  if (first.type === 'take') return isSetByAuthor('holder') || slot.item.heading ? null : [{ ...first, from: slot.item.holder ?? null }]
   return use
+}
+
+function additionOf(conflict: Conflict): Command {
+  const heading = conflict.use.some((command) => command.type === 'convert' && command.heading)
+  return { type: 'add', after: END, text: textOf(conflict), ...(heading && { heading }) }
 }
 
 function wouldChange(command: Command, { item, deleted }: Slot): boolean {
   if (command.type === 'edit') return command.text !== item.text
   if (command.type === 'check') return command.done !== item.done
+  if (command.type === 'convert') return command.heading !== (item.heading === true)
   return command.type !== 'restore' || deleted
 }

@@ -1,8 +1,9 @@
 /** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
-import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL } from '../limits.ts'
-import { sessionOf } from '../list/commands.ts'
+import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL, SECTION_LEVEL } from '../limits.ts'
+import { levelOf, sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
+import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand, UnionPart } from '../list/union.ts'
 import { isSessionOf } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
@@ -19,6 +20,8 @@ interface CopiedState extends State {
 export interface UnionPlan {
   /** To be submitted in this order, in one session. Empty if the list has seen everything. */
   readonly commands: readonly Uint8Array[]
+  /** True if the union needs level 6 and the list cannot rise to it. Nothing of the plan may be carried out then (G16). */
+  readonly waitsForLevel: boolean
   /** All conflicts that the comparison found. */
   readonly conflicts: readonly Conflict[]
   /** The conflicts that are resolved by taking the items again. See `lostTakes`. */
@@ -33,11 +36,13 @@ export interface UnionPlan {
 const PART_BYTES = LIMITS.entryBytes - 256
 /** The maximum number of one session's results in one part. A page that was offline for long may have hundreds. */
 const RESULTS_MAX = 50
+/** The maximum number of runs of a merged order in one part. A run can be an id of up to 128 units. */
+const RUNS_MAX = 100
 
 /**
  * Plans the union of `old` into `now`. For `shared`, see `diffLists`. `person` is the reconciling user. Where the list cannot record a
  * conflict, other users' losing commands are marked as refused, so that their authors find the conflict when they compare their own copies.
- * With `leavesConflicts`, so are the person's own. `level` is the level to which the list could rise to record conflicts.
+ * With `leavesConflicts`, so are the person's own. `level` is the level to which the list could rise.
  */
 export function unionOf(
   old: CopiedState,
@@ -47,7 +52,7 @@ export function unionOf(
   person?: string,
   level = now.level,
 ): UnionPlan {
-  const { commands: untimed, conflicts, causes } = diffLists(old, now, shared)
+  const { commands: untimed, order, conflicts, causes } = diffLists(old, now, shared)
   const commands =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
 
@@ -60,13 +65,16 @@ export function unionOf(
   )
   const left = [...found].flatMap(([one, { id }]) => (unrecorded.has(id) ? one : []))
   const conflicting = new Set([...left, ...retakes].flatMap((one) => causes.get(one)!))
-  const plan = { conflicts, retakes, unrecorded: [...inherited.open.filter(({ id }) => unrecorded.has(id)), ...left], conflicting }
+  const toStore = [...inherited.open.filter(({ id }) => unrecorded.has(id)), ...left]
+  const logged = [...untimed.map(({ command }) => command), ...changes.open.flatMap(({ use }) => use)]
+  const waitsForLevel = level < SECTION_LEVEL && (order !== null || logged.some((command) => levelOf(command) === SECTION_LEVEL))
+  const plan = { waitsForLevel, conflicts, retakes, unrecorded: toStore, conflicting }
 
   const { sessions, forgottenAt } = old.table
   const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
   const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isSessionOf(person, session))
   const rows = newerSessions.map((row) => (isLeft(row) ? withRefusals(row, conflicting, now) : row)).flatMap(slices)
-  const contents = [...rows, ...commands, ...changes.open, ...changes.closed]
+  const contents = [...rows, ...commands, ...orderSlices(order), ...changes.open, ...changes.closed]
   // Log time must catch up with the old copy's, because sessions created at that time may still have commands in flight.
   const isBehind = now.time < Math.floor(old.time)
   if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
@@ -75,15 +83,15 @@ export function unionOf(
   return { ...plan, commands: packUnion([...inherited.closed.filter(isUnknown), ...contents], Math.floor(old.time), forgottenAt) }
 }
 
-/** A session, a command, a conflict to record, or the id of a conflict to close. */
-type Content = SessionRow | IdentifiedCommand | RecordedConflict | string
+/** A session, a command, a slice of the merged order, a conflict to record, or the id of a conflict to close. */
+type Content = SessionRow | IdentifiedCommand | UnionOrder | RecordedConflict | string
 
 /** The parts of a union, at least one. */
 export function packUnion(contents: readonly Content[], time: number, forgottenAt: number | null = null): readonly Uint8Array[] {
-  return splitIntoParts(contents).map(({ sessions, commands, open, closed }, at, parts) => {
+  return splitIntoParts(contents).map(({ sessions, commands, order, open, closed }, at, parts) => {
     const conflicts = open.length + closed.length > 0 && { conflicts: { open, closed } }
     const part: UnionPart = { type: 'union', time, forgottenAt, at, more: at < parts.length - 1, sessions, commands, ...conflicts }
-    return packCommand(part)
+    return packCommand({ ...part, ...(order && { order }) })
   })
 }
 
@@ -137,11 +145,18 @@ function slices([session, last, settled, usedAt, results]: SessionRow): readonly
   return [[session, end, settled, usedAt, results.slice(0, RESULTS_MAX)], ...rest]
 }
 
+function orderSlices(order: UnionOrder | null): readonly UnionOrder[] {
+  if (order === null) return []
+  const count = Math.max(1, Math.ceil(order.runs.length / RUNS_MAX))
+  return Array.from({ length: count }, (_, at) => ({ ...order, runs: order.runs.slice(at * RUNS_MAX, (at + 1) * RUNS_MAX) }))
+}
+
 interface PartContents {
   readonly sessions: SessionRow[]
   readonly commands: UnionPart['commands'][number][]
   readonly open: RecordedConflict[]
   readonly closed: string[]
+  order?: UnionOrder
   bytes: number
 }
 
@@ -159,6 +174,7 @@ function splitIntoParts(all: readonly Content[]): readonly PartContents[] {
     if (typeof one === 'string') part.closed.push(one)
     else if (isRow(one)) part.sessions.push(one)
     else if ('command' in one) part.commands.push([one.id, one.command])
+    else if ('runs' in one) part.order = { ...one, runs: [...(part.order?.runs ?? []), ...one.runs] }
     else part.open.push(one)
   }
   return parts

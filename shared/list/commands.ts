@@ -86,8 +86,11 @@ type Untimed =
   | { readonly type: 'sort'; readonly salt: number; readonly keys: Uint8Array; readonly back?: Back }
   /** Excludes all items that the list has, including deleted ones, from suggestions until they are unticked. It cannot be undone. */
   | { readonly type: 'clear' }
-  /** `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. */
-  | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true }
+  /**
+   * `untouched` is the undo of an add. It applies only if the item has not been changed in any way since. `section` is for unions: the
+   * section that the item was in when the other cluster deleted it.
+   */
+  | { readonly type: 'delete'; readonly id: ItemId; readonly back?: Back; readonly untouched?: true; readonly section?: Section }
   | { readonly type: 'restore'; readonly id: ItemId; readonly back?: Back }
   /**
    * Claims an item, or gives it back (`taken` is false). `from` is the take that the user saw, or null if the item was free. Of several
@@ -137,7 +140,7 @@ export const COMMANDS = {
   convert: { since: SECTION_LEVEL, sets: 'done', fields: ['id', 'heading', 'wasDone', 'wasTaken', 'back'] },
   sort: { since: SECTION_LEVEL, sets: 'order', fields: ['salt', 'keys', 'back'] },
   clear: { since: SECTION_LEVEL, sets: null, fields: [] },
-  delete: { since: 1, sets: 'presence', fields: ['id', 'back', 'untouched'] },
+  delete: { since: 1, sets: 'presence', fields: ['id', 'back', 'untouched', 'section'], later: { section: SECTION_LEVEL } },
   restore: { since: 1, sets: 'presence', fields: ['id', 'back'] },
   take: { since: TAKE_LEVEL, sets: 'holder', fields: ['id', 'taken', 'from', 'back'] },
   rename: { since: 1, sets: 'name', fields: ['name', 'back'] },

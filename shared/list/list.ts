@@ -165,6 +165,15 @@ export class List {
     }
   }
 
+  /** Sets the merged order of a union. Returns false, and changes nothing, unless `ids` names every slot exactly once. */
+  rearrange(ids: readonly ItemId[], sortedBy: CommandId | null, sortWentBackBy: CommandId | null): boolean {
+    if (!this.#order.rearrange(ids)) return false
+    this.#sortedBy = sortedBy
+    this.#sortWentBackBy = sortWentBackBy
+    this.#view = null
+    return true
+  }
+
   /** Returns the same object until something visible changes. */
   view(): ListView {
     this.#view ??= { name: this.#name, items: this.#present() }
@@ -266,6 +275,7 @@ export class List {
     const changes = deleted !== slot.deleted
     if (changes && !deleted && this.#size >= LIMITS.items) return refused('full')
     if (changes) this.#setDeleted(slot, deleted)
+    if (changes && deleted && command.section !== undefined) slot.lastSection = command.section
     mark(slot, command, changes, context)
     return accepted(slot.item)
   }

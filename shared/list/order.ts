@@ -117,6 +117,18 @@ export class Order {
     }
   }
 
+  /** Puts the slots in this order. Returns false, and changes nothing, unless `ids` names every slot exactly once. */
+  rearrange(ids: readonly ItemId[]): boolean {
+    const slots = new Set(ids.flatMap((id) => this.find(id) ?? []))
+    if (slots.size !== ids.length || slots.size !== this.#slots.size) return false
+    let previous: Slot | null = null
+    for (const slot of slots) {
+      if (slot.previous !== previous) this.move(slot, previous)
+      previous = slot
+    }
+    return true
+  }
+
   forget(slot: Slot): void {
     this.#unlink(slot)
     this.#slots.delete(slot.item.id)

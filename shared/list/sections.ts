@@ -50,6 +50,13 @@ export function movementOf(order: OrderReader, slot: Slot, move: Target): Moveme
   return previous === last || previous === slot.previous ? null : { last, previous }
 }
 
+/** In order, including deleted ones. */
+export function allSlots(order: OrderReader): readonly Slot[] {
+  const slots: Slot[] = []
+  for (let slot = order.first; slot !== null; slot = slot.next) slots.push(slot)
+  return slots
+}
+
 /** The slots of each section without its heading, including deleted ones. The first array has those above the first heading. */
 export function sectionsOf(order: OrderReader): readonly (readonly Slot[])[] {
   const sections: Slot[][] = [[]]

@@ -7,7 +7,7 @@ import { LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
 import { hashOf } from './conditions.ts'
 import type { Item, Order, OrderReader, Slot } from './order.ts'
-import { sectionsOf } from './sections.ts'
+import { allSlots, sectionsOf } from './sections.ts'
 
 export type Sort = Command & { readonly type: 'sort' }
 
@@ -91,12 +91,6 @@ function packKeys(slots: readonly Slot[], salt: number): Uint8Array {
 function keyOf({ item, setBy }: Slot, salt: number): number {
   const hash = hashOf(`${salt} ${item.id.length} ${item.id}${setBy.place}`)
   return (hash ^ (hash >>> 24)) & 0xffffff
-}
-
-function allSlots(order: OrderReader): readonly Slot[] {
-  const slots: Slot[] = []
-  for (let slot = order.first; slot !== null; slot = slot.next) slots.push(slot)
-  return slots
 }
 
 function isDeletedHeading({ item, deleted }: Slot): boolean {

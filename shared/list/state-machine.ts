@@ -101,7 +101,8 @@ export class ListMachine implements StateMachine<CommandResult> {
       const isNew = (id: string): boolean => !hasSeen(...sessionOf(id)!)
       const unseen = parts.flatMap(({ commands }) => commands.filter(([id]) => isNew(id)))
       const conflicts = this.#conflicts.merged(parts.flatMap((one) => one.conflicts ?? []))
-      if (conflicts === null || !applyUnion(this.#list, level, unseen)) return false
+      const orders = parts.flatMap(({ order }) => order ?? [])
+      if (conflicts === null || !applyUnion(this.#list, level, unseen, orders)) return false
       this.#conflicts = conflicts
       return true
     }

@@ -6,6 +6,8 @@ import { parseConflicts } from './conflicts.ts'
 import type { ConflictRecords } from './conflicts.ts'
 import type { List } from './list.ts'
 import { isCount, isFields, isId, parseCommand } from './parse.ts'
+import { decodeOrder, parseOrder } from './union-order.ts'
+import type { UnionOrder } from './union-order.ts'
 
 /** The maximum number of parts of one union, and (below) of unfinished unions. */
 const PARTS_MAX = 10_000
@@ -31,19 +33,24 @@ export interface UnionPart {
   readonly commands: readonly (readonly [CommandId, Command])[]
   /** From level 5 on: the conflicts to record and to close. */
   readonly conflicts?: ConflictRecords
+  /** From level 6 on. */
+  readonly order?: UnionOrder
 }
 
 /** Null if the value is no union, or if this level has none. */
 export function parseUnion(value: unknown, level: number): UnionPart | null {
   if (level < UNION_LEVEL || !isFields(value) || value['type'] !== 'union') return null
   const conflicts = Object.hasOwn(value, 'conflicts') ? parseConflicts(value['conflicts'], level) : undefined
-  if (conflicts === null || Object.keys(value).length !== (conflicts === undefined ? 7 : 8)) return null
+  const order = Object.hasOwn(value, 'order') ? parseOrder(value['order'], level) : undefined
+  if (conflicts === null || order === null) return null
+  const optional = { ...(conflicts && { conflicts }), ...(order && { order }) }
+  if (Object.keys(value).length !== 7 + Object.keys(optional).length) return null
   const { at, more, time, sessions, forgottenAt, commands } = value
   if (typeof more !== 'boolean' || !isCount(at) || !isCount(time) || !(forgottenAt === null || isCount(forgottenAt))) return null
   if (!Array.isArray(sessions) || !Array.isArray(commands)) return null
   const named = commands.map((one) => parseNamed(one, level))
   if (named.includes(null)) return null
-  return { type: 'union', at, more, time, sessions, forgottenAt, commands: named as UnionPart['commands'], ...(conflicts && { conflicts }) }
+  return { type: 'union', at, more, time, sessions, forgottenAt, commands: named as UnionPart['commands'], ...optional }
 }
 
 function parseNamed(value: unknown, level: number): readonly [CommandId, Command] | null {
@@ -92,12 +99,20 @@ export class UnfinishedUnions {
 
 /**
  * Applies all commands or none. Returns false if a compared value has changed since, in which case the states must be compared again.
- * Deletions of items that are already gone are skipped.
+ * Deletions of items that are already gone are skipped. `orders` are the parts of the merged order, if the union has one.
  */
-export function applyUnion(list: List, level: number, commands: readonly (readonly [CommandId, Command])[]): boolean {
-  const dryRun = list.clone()
+export function applyUnion(list: List, level: number, commands: UnionPart['commands'], orders: readonly UnionOrder[] = []): boolean {
+  const order = orders[0] && { ...orders[0], runs: orders.flatMap(({ runs }) => runs) }
+  const ids = order === undefined ? [] : decodeOrder(list, order)
+  if (ids === null) return false
   const fits = (result: CommandResult, { type }: Command): boolean => result.ok || (type === 'delete' && result.reason === 'gone')
-  if (!commands.every(([id, command]) => fits(dryRun.apply(level, command, { id }), command))) return false
-  for (const [id, command] of commands) list.apply(level, command, { id })
-  return true
+  // The order is set before the first deletion, which may evict one of the slots that it lists.
+  const firstDeletion = commands.findIndex(([, { type }]) => type === 'delete')
+  const split = firstDeletion < 0 ? commands.length : firstDeletion
+  const applyTo = (target: List): boolean => {
+    const apply = ([id, command]: UnionPart['commands'][number]): boolean => fits(target.apply(level, command, { id }), command)
+    if (!commands.slice(0, split).every(apply)) return false
+    return (order === undefined || target.rearrange(ids, ...order.sort)) && commands.slice(split).every(apply)
+  }
+  return applyTo(list.clone()) && applyTo(list)
 }

@@ -96,7 +96,7 @@ function bySubject(operations: readonly ListOperation[]): ReadonlyMap<string, re
 function subjectOf({ id, command }: ListCall): string | null {
   if (command.type === 'add' || command.type === 'look') return id
   if (command.type === 'rename') return NAME
-  return command.type === 'skip' ? null : command.id
+  return 'id' in command ? command.id : null
 }
 
 interface KnownItem {

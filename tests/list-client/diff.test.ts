@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { diffLists } from '../../shared/list-client/diff.ts'
 import type { Conflict } from '../../shared/list-client/diff.ts'
 import type { Command } from '../../shared/list/commands.ts'
-import { BEFORE, Copy, modelSteps, perform, SINCE } from './two-states.ts'
+import { BEFORE, Copy, modelSteps, perform, SECTION_KINDS, SINCE } from './two-states.ts'
 import type { ModelStep, Fact, Facts } from './two-states.ts'
 
 /** Builds a list with the steps `before`, then forks it and applies `there` to the old copy and `here`, in new sessions, to the new one. */
@@ -36,6 +36,11 @@ function problemWith(name: string, fact: Fact, { base, old, now, united, conflic
   const [first, there, here, is] = [base, old, now, united].map((facts) => facts.get(name)?.value ?? false)
   const isShown = (facts: Facts): boolean => fact.id === null || facts.get(`${fact.id} presence`)?.value === true
   if (fact.what !== 'presence' && !(isShown(old) && isShown(united))) return null
+  // A heading has no holder, but a take that the conversion never saw must be reported.
+  if (fact.what === 'holder' && [old, now].some((facts) => facts.get(`${fact.id} done`)?.value === 'heading')) {
+    const isLost = (take: unknown): boolean => take !== false && take !== first && take !== is
+    return isLost(there) && !isListed(conflicts, fact) ? 'a take was lost in a conversion' : null
+  }
   if (there === first && is !== here) return 'a value changed although the old state did not change it'
   if (there === first || there === here) return null
   // A user who gave an item back has nothing to lose, and an item that is free in the new state can be taken.
@@ -50,7 +55,8 @@ function problemsOf({ base, old, now }: ReturnType<typeof fork>): readonly unkno
   const found = diffLists(old, now, 0)
   const united = now.clone()
   const refused = united.unite(old, found)
-  const again = diffLists(old, united, 0).commands
+  const { commands, order } = diffLists(old, united, 0)
+  const again = [...commands, ...(order === null ? [] : [order])]
   const outcome = { base: base.facts, old: old.facts, now: now.facts, united: united.facts, conflicts: found.conflicts }
   const problems = [...old.facts].map(([name, fact]) => [name, problemWith(name, fact, outcome)]).filter(([, problem]) => problem !== null)
   const lost = [...now.facts].filter(([name, { value }]) => !old.facts.has(name) && united.facts.get(name)?.value !== value)
@@ -63,6 +69,58 @@ const SMALL = [
     [0, 1].map((item): ModelStep => ({ what, who: 0, item, other: 2 })),
   ),
 ]
+
+/** Lists the items that are in a section that neither state had them in, or that lost a move to a state that left them alone. */
+function sectionProblemsOf({ base, old, now }: ReturnType<typeof fork>): readonly string[] {
+  const united = now.clone()
+  united.unite(old, diffLists(old, now, 0))
+  const isHeading = (id: string | null): boolean => id === null || united.agreed.view().items.some((one) => one.id === id && one.heading)
+  const placerIn = ({ agreed }: Copy, id: string): string =>
+    JSON.stringify([agreed.order.find(id)?.setBy.place, agreed.order.find(id)?.wentBackBy.place])
+  return [...united.sections].flatMap(([id, section]) => {
+    const sides = [old, now].filter(({ agreed }) => agreed.order.find(id) !== null)
+    const movers = sides.filter((side) => placerIn(side, id) !== placerIn(base, id))
+    const allowed = (movers.length > 0 ? movers.slice(-1) : sides).map((side) => side.sections.get(id))
+    const isDecided = allowed.every((one) => one !== undefined && isHeading(one))
+    return isDecided && !allowed.includes(section) ? `${id} is under ${section}, not ${allowed.join(' or ')}` : []
+  })
+}
+
+/** Two headings with two items each, in an order that a sort changes. */
+const SHOP = (['add', 'add', 'heading', 'add', 'add', 'heading'] as const)
+  .toReversed()
+  .map((what, at): ModelStep => ({ what, who: 0, item: Math.max(0, at - 1), other: 7 - at }))
+
+describe('diffLists with sections', () => {
+  const steps = (maxLength: number): ReturnType<typeof modelSteps> => modelSteps(maxLength, SECTION_KINDS)
+  const RUNS = { seed: 19, numRuns: 1_000 }
+
+  test('G15: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', () => {
+    fc.assert(
+      fc.property(steps(4), steps(6), steps(6), (before, there, here) => {
+        const forked = fork([...SHOP, ...before], there, here)
+        expect([...problemsOf(forked), ...sectionProblemsOf(forked)]).toEqual([])
+      }),
+      RUNS,
+    )
+  })
+
+  test("G15: merging an older and a newer copy into an unchanged state, in either order, reproduces the newer copy's list", () => {
+    fc.assert(
+      fc.property(steps(4), steps(6), steps(6), fc.boolean(), (before, there, later, isOlderFirst) => {
+        const { old: older, now } = fork([...SHOP, ...before], there, [])
+        const newer = older.clone()
+        for (const one of later) perform(newer, one, BEFORE)
+        for (const copy of isOlderFirst ? [older, newer] : [newer, older]) {
+          const found = diffLists(copy, now, 0)
+          expect([...now.unite(copy, found), ...found.conflicts]).toEqual([])
+        }
+        expect(now.summary).toBe(newer.summary)
+      }),
+      RUNS,
+    )
+  })
+})
 
 describe('diffLists', () => {
   test('each change of the old state is merged once or reported as a conflict, and never overwrites a newer value', () => {

@@ -5,7 +5,10 @@ import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId, CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { List } from '../../shared/list/list.ts'
 import { LEVELS } from '../../shared/limits.ts'
+import { headingOf } from '../../shared/list/sections.ts'
+import { sortCommand } from '../../shared/list/sort.ts'
 import { inverse } from '../../shared/list/undo.ts'
+import { applyUnion } from '../../shared/list/union.ts'
 
 export class Copy implements State {
   agreed = new List()
@@ -65,27 +68,34 @@ export class Copy implements State {
     if (command !== undefined) this.agreed.apply(this.level, command, { id: this.#next(session) })
   }
 
-  /** Applies a diff and marks the other copy's commands as seen. Returns the results of the refused commands. */
-  unite(other: Copy, { commands }: ListDiff): readonly CommandResult[] {
-    const results = commands.map(({ id, command }) => this.agreed.apply(this.level, command, { id }))
+  /** Applies a diff and marks the other copy's commands as seen. Returns the diff if it was refused, and otherwise nothing. */
+  unite(other: Copy, diff: ListDiff): readonly ListDiff[] {
+    const commands = diff.commands.map(({ id, command }) => [id, command] as const)
+    const isApplied = applyUnion(this.agreed, this.level, commands, diff.order === null ? [] : [diff.order])
     for (const [session, seq] of other.#seqs) this.#seqs.set(session, Math.max(seq, this.lastSeq(session)))
-    return results.filter(({ ok }) => !ok)
+    return isApplied ? [] : [diff]
   }
 
   /** All values that can change, by name, including those of deleted items. */
   get facts(): Facts {
     const facts = new Map<string, Fact>([['name', { id: null, what: 'name', value: this.agreed.name }]])
     for (let slot = this.agreed.order.first; slot !== null; slot = slot.next) {
-      const { id, text, done, holder = false } = slot.item
-      const values = { text, done, holder, presence: !slot.deleted }
+      const { id, text, done, heading, holder = false } = slot.item
+      const values = { text, done: heading ? 'heading' : done, holder, presence: !slot.deleted }
       for (const what of ['text', 'done', 'holder', 'presence'] as const) facts.set(`${id} ${what}`, { id, what, value: values[what] })
     }
     return facts
   }
 
+  /** The heading of each item that is not deleted. Null above the first heading. */
+  get sections(): ReadonlyMap<ItemId, ItemId | null> {
+    const items = this.agreed.view().items.filter(({ heading }) => heading !== true)
+    return new Map(items.map(({ id }) => [id, headingOf(this.agreed.order.find(id))?.item.id ?? null]))
+  }
+
   get summary(): string {
     const { name, items } = this.agreed.view()
-    return `${name}: ${items.map(({ text, done, holder = '' }) => text + (done ? '✓' : '') + holder).join(' ')}`
+    return `${name}: ${items.map(({ text, done, heading, holder = '' }) => (heading ? '#' : '') + text + (done ? '✓' : '') + holder).join(' ')}`
   }
 
   #next(session: string): string {
@@ -106,7 +116,7 @@ export type Facts = ReadonlyMap<string, Fact>
 /** A random user action. Its indexes are taken modulo what exists. */
 export interface ModelStep {
   readonly who: number
-  readonly what: 'add' | 'edit' | 'check' | 'move' | 'take' | 'delete' | 'restore' | 'rename' | 'undo'
+  readonly what: (typeof SECTION_KINDS)[number]
   readonly item: number
   readonly other: number
 }
@@ -119,12 +129,19 @@ export function perform(copy: Copy, { who, what, item, other }: ModelStep, sessi
   const text = `${'abcdefgh'[other % 8]}${session}`
   if (what === 'undo') return copy.undo(session)
   if (what === 'rename') return void copy.do(session, { type: 'rename', name: text })
+  if (what === 'clear') return void copy.do(session, { type: 'clear' })
+  if (what === 'sort') {
+    const sort = sortCommand(copy.agreed, (one, next) => one.text.localeCompare(next.text, 'en'))
+    return void (sort && copy.do(session, sort))
+  }
+  if (what === 'heading') return void copy.do(session, { type: 'add', after: id ?? null, text, heading: true })
   if (what === 'add' || id === undefined) return void copy.do(session, { type: 'add', after: id ?? null, text })
   const after = slots[other % (slots.length + 1)] ?? null
-  const { revision, done, holder = null } = copy.agreed.order.find(id)!.item
+  const { revision, done, heading, holder = null } = copy.agreed.order.find(id)!.item
   const commands = {
     edit: { type: 'edit', id, revision, text },
     check: { type: 'check', id, done: !done },
+    convert: { type: 'convert', id, heading: heading !== true },
     move: { type: 'move', id, after },
     // Some takes are made without having seen the current holder.
     take: { type: 'take', id, taken: other % 3 > 0, from: other < 5 ? holder : null },
@@ -135,13 +152,13 @@ export function perform(copy: Copy, { who, what, item, other }: ModelStep, sessi
 }
 
 const KINDS = ['add', 'add', 'edit', 'edit', 'check', 'move', 'take', 'take', 'delete', 'restore', 'rename', 'undo'] as const
-const modelStep: fc.Arbitrary<ModelStep> = fc.record({
-  what: fc.constantFrom(...KINDS),
-  who: fc.nat({ max: 2 }),
-  item: fc.nat({ max: 5 }),
-  other: fc.nat({ max: 7 }),
-})
-export const modelSteps = (maxLength: number): fc.Arbitrary<readonly ModelStep[]> => fc.array(modelStep, { maxLength, size: 'max' })
+/** With the commands of level 6. */
+export const SECTION_KINDS = [...KINDS, 'add', 'move', 'move', 'move', 'heading', 'heading', 'convert', 'convert', 'sort', 'clear'] as const
+
+export function modelSteps(maxLength: number, kinds: readonly ModelStep['what'][] = KINDS): fc.Arbitrary<readonly ModelStep[]> {
+  const step = fc.record({ what: fc.constantFrom(...kinds), who: fc.nat({ max: 2 }), item: fc.nat({ max: 5 }), other: fc.nat({ max: 7 }) })
+  return fc.array(step, { maxLength, size: 'max' })
+}
 
 /** The sessions before the fork. In the new cluster the same users have the sessions in `SINCE`. */
 export const BEFORE = ['ada', 'ben', 'chi']

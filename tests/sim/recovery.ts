@@ -16,28 +16,31 @@ interface SearchResult {
   readonly unions: number
   readonly listed: number
   readonly borrowed: number
+  readonly sectionCommands: number
 }
 
-/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. */
+/** Runs `count` seeds, starting at `first`. With `stopsAtFirst`, stops at the first violation. With `hasSections`, users also give the commands of level 6. */
 export async function searchQuorumLossSeeds(
   patches: readonly Patch[],
   first: number,
   count: number,
   stopsAtFirst = false,
+  hasSections = false,
 ): Promise<SearchResult> {
   const { runQuorumLossSeed: runPartedSeed } = await buildWithMutant<typeof Parted>(ENTRY, patches)
   const broken: string[] = []
-  let [clusters, survivors, steps, unions, listed, borrowed] = [0, 0, 0, 0, 0, 0]
+  let [clusters, survivors, steps, unions, listed, borrowed, sectionCommands] = [0, 0, 0, 0, 0, 0, 0]
   for (let seed = first; seed < first + count; seed++) {
-    const result = await runPartedSeed({ seed })
+    const result = await runPartedSeed({ seed, hasSections })
     clusters += result.clusters
     survivors += result.survivors
     steps += result.steps
     unions += result.unions
     listed += result.listed
     borrowed += result.borrowed
+    sectionCommands += result.sectionCommands ?? 0
     if (result.violation !== null) broken.push(`seed ${seed}: ${result.violation.invariant}: ${result.violation.detail}`)
     if (stopsAtFirst && broken.length > 0) break
   }
-  return { broken, clusters, survivors, steps, unions, listed, borrowed }
+  return { broken, clusters, survivors, steps, unions, listed, borrowed, sectionCommands }
 }

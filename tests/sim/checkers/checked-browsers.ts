@@ -67,6 +67,9 @@ export class CheckedBrowsers extends Browsers {
     const authors = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
     const problem = truth.lostIn(final, authors) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
+    this.#failOnSection(truth.sections.problemIn(final.agreed))
+    const remembered = truth.sections.unclearedIn(final.agreed, truth.required)
+    if (remembered !== null) this.simulation.fail('cleared suggestions stay cleared', remembered)
   }
 
   override loseJournals(machine: SimMachine): void {
@@ -140,8 +143,14 @@ export class CheckedBrowsers extends Browsers {
     const applied = (command: AppliedCommand): void => {
       this.truth.applied(command)
       this.truth.observe(command, replicaOf(page), isOnPage)
+      const list = replicaOf(page)?.agreed
+      if (list !== undefined) this.#failOnSection(this.truth.sections.observe(command, list))
     }
     this.openList(page, (changed) => ListClient.open(page.options, changed, { ...this.goesOn, applied }))
+  }
+
+  #failOnSection(problem: string | null): void {
+    if (problem !== null) this.simulation.fail('no item changes section unless someone moved it', problem)
   }
 
   protected openList(page: SimPage, open: (changed: () => void) => Promise<ListClient>): void {

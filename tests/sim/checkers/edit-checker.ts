@@ -11,6 +11,7 @@ import type { Conflict } from '../../../shared/list-client/diff.ts'
 import { isSessionOf } from '../../../shared/replica/session-name.ts'
 import { HistoryChecker } from '../recovery/edit-checker.ts'
 import type { Writer } from '../recovery/value-checker.ts'
+import { SectionChecker } from './section-checker.ts'
 
 interface Edit {
   readonly id: CommandId
@@ -26,12 +27,14 @@ interface Edit {
 }
 
 export class EditChecker extends HistoryChecker {
+  readonly sections = new SectionChecker()
   readonly #edits = new Map<CommandId, Edit>()
   /** The conflicts that pages have shown, by person. */
   readonly #shown = new Map<string, Set<Conflict>>()
 
   override given(id: CommandId, command: Command, by: Writer): void {
     super.given(id, command, by)
+    this.sections.given(id, command)
     const item = command.type === 'add' ? id : 'id' in command ? command.id : null
     const edit = { id, command, item, after: new Set<CommandId>(), isObserved: false, isAgreed: false, isDestroyed: false }
     this.#order(edit, by.replica)
@@ -127,23 +130,30 @@ function holds({ agreed }: ListReplica, { id, command, item }: Edit): boolean {
       return now?.text.includes(command.text) === true
     case 'check':
       return now?.done === command.done
+    case 'convert':
+      return now !== null && (now.heading === true) === command.heading
+    case 'clear':
+      return agreed.clearedBy !== null
     case 'take':
       return command.taken ? now?.holder === (command.back?.to ?? id) : now?.holder !== command.from
     case 'rename':
       return agreed.name === command.name
-    // A position is relative to items that other users move, so moves are not checked.
+    // A position is relative to items that other users move, so only `SectionChecker` checks moves and sorts.
     case 'move':
+    case 'sort':
     case 'skip':
       return true
   }
 }
 
 function replaces(later: Command, earlier: Command): boolean {
+  if (later.type === 'convert' && earlier.type === 'take') return true
   return later.type === 'delete' || (later.type !== 'add' && COMMANDS[later.type].sets === COMMANDS[earlier.type].sets)
 }
 
 function haveSameEffect(a: Command, b: Command): boolean {
   if (a.type === 'check' && b.type === 'check') return a.done === b.done
+  if (a.type === 'convert' && b.type === 'convert') return a.heading === b.heading
   return a.type === b.type && (a.type === 'delete' || a.type === 'restore')
 }
 

@@ -13,7 +13,9 @@ import type { RunResult } from '../harness/run-result.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import type { Browsers } from './browsers.ts'
-import { resolveConflict, edit, pressForceNewCluster } from './workload.ts'
+import { sectionCommand } from './section-workload.ts'
+import { resolveConflict, edit, pressForceNewCluster, randomCommand } from './workload.ts'
+import type { ChooseCommand } from './workload.ts'
 
 /** The result of a run, with counts of what it exercised. */
 export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
@@ -28,6 +30,15 @@ export interface QuorumLossResult extends Pick<RunResult, 'seed' | 'violation' |
   readonly restored: number
   /** Number of state transfers to new tabs while there was no leader. */
   readonly borrowed: number
+  /** Number of commands of level 6 that pages applied, not counting additions and moves of items. */
+  readonly sectionCommands?: number
+}
+
+interface QuorumLossOptions {
+  readonly seed: number
+  readonly trace?: Trace
+  /** Users also add, convert and move headings, sort, and clear the suggestions. */
+  readonly hasSections?: boolean
 }
 
 /** Step limit per run. A run that needs more is in a livelock. */
@@ -37,7 +48,7 @@ const STEP: Millis = 250
 /** Time limit for merging, longer than the log of a previous cluster is retained. */
 const SETTLE: Millis = 200_000
 
-export async function runQuorumLossSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<QuorumLossResult> {
+export async function runQuorumLossSeed({ seed, trace, hasSections = false }: QuorumLossOptions): Promise<QuorumLossResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new CheckedBrowsers(simulation, profileOf(seed))
   const prng = simulation.prng('people')
@@ -45,12 +56,13 @@ export async function runQuorumLossSeed({ seed, trace }: { readonly seed: number
   await simulation.run(2_000)
   for (let k = prng.below(3); k >= 0; k--) browsers.open(browsers.newMachine())
   await simulation.run(8_000)
-  runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS)
+  runWorkload(browsers, prng, simulation.now + FAULT_PHASE_MS, hasSections ? sectionCommand : randomCommand)
   await simulation.run(simulation.now + FAULT_PHASE_MS)
   if (simulation.violation === null) await checkClustersMerge(browsers)
   const { violation, steps } = simulation
   const { clusters, unions, restored, borrowed, truth } = browsers
-  return { seed, violation, steps, clusters, survivors: truth.required.length, unions, listed: truth.listed, restored, borrowed }
+  const counts = { survivors: truth.required.length, listed: truth.listed, sectionCommands: truth.sections.commands }
+  return { seed, violation, steps, clusters, unions, restored, borrowed, ...counts }
 }
 
 /** Parameters with a reliable network and disks, so that only users and devices cause faults. */
@@ -76,7 +88,7 @@ export function profileOf(seed: number): Profile {
 }
 
 /** Schedules random user actions and faults, one after another, until `end`. */
-function runWorkload(browsers: Browsers, prng: Prng, end: Millis): void {
+function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: ChooseCommand): void {
   const { simulation } = browsers
   let count = 0
   const hasBackups = prng.chance(0.3)
@@ -88,7 +100,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis): void {
     const machine = prng.pick(browsers.machines)
     const page = browsers.pages.length === 0 ? null : prng.pick(browsers.pages)
     const kind = prng.below(100)
-    if (kind < 57 && page !== null) edit(browsers, page, prng, `text ${++count}`)
+    if (kind < 57 && page !== null) edit(browsers, page, prng, `text ${++count}`, choose)
     else if (kind < 59 && page !== null) resolveConflict(browsers, page, prng)
     else if (kind < 70 && page !== null) pressForceNewCluster(browsers, page)
     else if (kind < 71)
@@ -101,7 +113,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis): void {
     else if (kind < 86) openTab(browsers, machine, hasOlder && prng.chance(0.5))
     else if (kind < 88 && browsers.machines.length < 5) browsers.open(browsers.newMachine(prng.chance(0.4)))
     else if (kind < 89) lose(browsers, machine, prng.chance(0.3))
-    else if (kind < 91) loseLeader(browsers, prng, `text ${++count}`)
+    else if (kind < 91) loseLeader(browsers, prng, `text ${++count}`, choose)
     else if (kind < 98) {
       const alone = prng.below(browsers.machines.length)
       const barrier = (from: { machine: number }, to: { machine: number }): boolean => from.machine <= alone !== to.machine <= alone
@@ -123,12 +135,12 @@ function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): voi
 }
 
 /** If at least two machines run, makes a leader show one more edit as agreed and then wipes its browser. */
-function loseLeader(browsers: Browsers, prng: Prng, text: string): void {
+function loseLeader(browsers: Browsers, prng: Prng, text: string, choose: ChooseCommand): void {
   const leading = browsers.pages.find(({ nodes }) => nodes.some(({ role, log }) => role.name === 'leader' && log.lastIndex > 0))
   const isAlone = new Set(browsers.pages.map(({ machine }) => machine)).size < 2
   if (leading === undefined || isAlone) return
   browsers.doomed = browsers.machines[leading.machine]!
-  edit(browsers, leading, prng, text)
+  edit(browsers, leading, prng, text, choose)
 }
 
 /** Wipes a browser or its journals, unless that would destroy the last copy of the list. */

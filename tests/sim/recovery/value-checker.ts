@@ -22,16 +22,25 @@ export interface Writer {
   readonly replica: ListReplica
 }
 
-type Single = Exclude<Settable, 'text' | 'place'>
+type Single = Exclude<Settable, 'text' | 'place' | 'order'>
 
 const INITIAL: { readonly [what in Exclude<Single, 'name'>]: Value } = { done: false, presence: true, holder: null }
 
+/** Open, done and heading are one value. */
+const HEADING = 'heading'
+
 export class ValueChecker {
   readonly #writes = new Map<string, ValueWrite[]>()
+  /** The items that were added as headings. */
+  readonly #headings = new Set<ItemId>()
+  /** The items for which a conversion was submitted. It drops or reinstates a take. */
+  readonly #converted = new Set<ItemId>()
 
   given(id: CommandId, command: Command, { page, replica }: Writer): void {
     const what = COMMANDS[command.type].sets
-    if (what === null || what === 'text' || what === 'place') return
+    if (command.type === 'add' && command.heading) this.#headings.add(id)
+    if (command.type === 'convert') this.#converted.add(command.id)
+    if (what === null || what === 'text' || what === 'place' || what === 'order') return
     const place = placeOf(what, 'id' in command ? command.id : '')
     const before = this.#writes.get(place) ?? []
     const isSeen = (one: ValueWrite): boolean => one.page === page || hasSeen(replica, one.id)
@@ -46,11 +55,12 @@ export class ValueChecker {
   problemWith(replica: ListReplica, isSure: (id: CommandId) => boolean, isListed: (item: ItemId | null) => boolean): string | null {
     const { agreed } = replica
     for (let slot = agreed.order.first; slot !== null; slot = slot.next) {
-      const { id, done, holder = null } = slot.item
+      const { id, done, heading, holder = null } = slot.item
       if (isListed(id)) continue
-      const now = slot.deleted ? { presence: false } : { done, presence: true, holder }
+      const now = slot.deleted ? { presence: false } : { done: heading ? HEADING : done, presence: true, holder }
       for (const [what, value] of Object.entries(now)) {
-        const before = INITIAL[what as keyof typeof INITIAL]
+        if (what === 'holder' && this.#converted.has(id)) continue
+        const before = what === 'done' && this.#headings.has(id) ? HEADING : INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
       }
@@ -78,6 +88,8 @@ function valueOf(id: CommandId, command: Command): Value {
   switch (command.type) {
     case 'check':
       return command.done
+    case 'convert':
+      return command.heading ? HEADING : command.wasDone === true
     case 'delete':
     case 'restore':
       return command.type === 'restore'
@@ -88,6 +100,8 @@ function valueOf(id: CommandId, command: Command): Value {
     case 'add':
     case 'edit':
     case 'move':
+    case 'sort':
+    case 'clear':
     case 'skip':
       return null
   }

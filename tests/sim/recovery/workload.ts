@@ -19,10 +19,13 @@ interface UndoStacks {
   readonly redo: Command[]
 }
 
+/** Chooses a command for a page that shows the list `seen`. `text` is unique in the run. */
+export type ChooseCommand = (seen: List, level: number, prng: Prng, text: string) => Command
+
 const stacksOf = new WeakMap<SimPage, UndoStacks>()
 
 /** Makes a random edit in this page, or undoes or redoes the last one. */
-export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string): void {
+export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string, choose: ChooseCommand = randomCommand): void {
   page.deliver(() => {
     const { client } = page
     if (client === null || client.host.main === null) return
@@ -32,7 +35,7 @@ export function edit(browsers: Browsers, page: SimPage, prng: Prng, text: string
     stacksOf.set(page, stacks)
     const roll = prng.below(12)
     const back = roll === 0 ? stacks.undo.pop() : roll === 1 ? stacks.redo.pop() : undefined
-    const command = forLevel(level, back ?? withCondition(randomCommand(seen, level, prng, text), seen, client.replica.levels.max))
+    const command = forLevel(level, back ?? withCondition(choose(seen, level, prng, text), seen, client.replica.levels.max))
     const undo = inverse(seen, command, submit(browsers, page, client, command))
     if (undo !== null) (back !== undefined && roll === 0 ? stacks.redo : stacks.undo).push(undo)
     if (back === undefined) stacks.redo.length = 0
@@ -48,7 +51,7 @@ function submit({ truth, simulation }: Browsers, page: SimPage, client: NonNulla
   return id
 }
 
-function randomCommand(seen: List, level: number, prng: Prng, text: string): Command {
+export function randomCommand(seen: List, level: number, prng: Prng, text: string): Command {
   const { items, name } = seen.view()
   const kind = prng.below(level < TAKE_LEVEL ? 24 : 28)
   if (kind === 0) return { type: 'rename', name: `${name.split(' ')[0]} ${text}` }
