@@ -59,6 +59,8 @@ export interface ChromiumOptions {
   readonly within?: readonly string[]
   /** Allow service workers, so that the page can open offline. */
   readonly storesPage?: boolean
+  /** A touch screen of a phone's size. */
+  readonly isPhone?: boolean
 }
 
 /** Starts a Chromium with a profile on disk, as durability tests need. */
@@ -71,6 +73,7 @@ export async function startChromium(options: ChromiumOptions = {}): Promise<Mach
     headless: true,
     serviceWorkers: options.storesPage === true ? 'allow' : 'block',
     args: [...CHROMIUM_ARGS, ...(options.args ?? [])],
+    ...(options.isPhone === true && { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }),
   })
   const close = () => context.close()
   return { context, profile, close, discard: () => close().then(() => rm(profile, { recursive: true, force: true, maxRetries: 5 })) }
