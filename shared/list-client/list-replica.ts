@@ -158,7 +158,10 @@ export class ListReplica extends HostedReplica<CommandResult> {
   /** True if the command refers to an item from another copy of the list that is not merged yet. */
   override isEarly({ session, bytes }: PendingCommand): boolean {
     const command = this.readOwn(bytes)
-    return command !== null && itemsOf(command).some((id) => this.#isYetToCome(id, session))
+    if (command === null) return false
+    // The item that the command names as its section may have been converted to a heading in that copy.
+    const section = 'section' in command && typeof command.section === 'string' ? this.agreed.order.find(command.section) : null
+    return (section?.deleted === false && !section.item.heading) || itemsOf(command).some((id) => this.#isYetToCome(id, session))
   }
 
   #isYetToCome(item: ItemId, by: string): boolean {

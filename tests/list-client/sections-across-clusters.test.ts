@@ -7,6 +7,7 @@ import { END } from '../../shared/list/commands.ts'
 import type { Command, ItemId } from '../../shared/list/commands.ts'
 import { allSlots, lastSectionOf } from '../../shared/list/sections.ts'
 import { sortCommand } from '../../shared/list/sort.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
 import { Copy } from '../supervisor/replicas.ts'
 
 /** One user's edits in one copy. Items are named by their texts, and a text that begins with `#` is a heading. */
@@ -196,4 +197,14 @@ test.each<[string, Edit, boolean]>([
   expect([planAt(SECTION_LEVEL - 1).waitsForLevel, planAt(SECTION_LEVEL).waitsForLevel]).toEqual([needsLevel, false])
   const levels = planAt(SECTION_LEVEL).commands.map((part) => replica.onDemand.levelNeededBy(part))
   expect(levels).toEqual([needsLevel ? SECTION_LEVEL : 0])
+})
+
+test('G15: a pending addition under a heading that the old copy converted is held back until that copy is merged', () => {
+  const [ada, ben] = forked()
+  ada.convert('milk', true)
+  const bytes = packCommand({ type: 'add', after: END, text: 'cream', section: ada.id('milk') })
+  const isEarly = (): boolean => ben.copy.replica.isEarly({ session: 't0_chi', seq: 1, bytes })
+  expect(isEarly()).toBe(true)
+  merge(ada, ben)
+  expect(isEarly()).toBe(false)
 })
