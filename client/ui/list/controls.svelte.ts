@@ -199,7 +199,7 @@ export class Controls extends RowEditing {
   }
 
   #inSections(lines: readonly NewItem[], chosen: ItemId | null): readonly NewItem[] {
-    const last = this.items.findLast(({ heading }) => heading)?.id
+    const last = this.index.of(this.items).hasHeadings ? this.items.findLast(({ heading }) => heading)?.id : undefined
     return last === undefined ? lines : inSections(lines, { memory: this.memory, list: this.duplicates, last, chosen })
   }
 
