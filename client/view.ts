@@ -100,6 +100,8 @@ export interface View {
   readonly onServer: ServerCopy | null
   /** Null if this build cannot force a new cluster. */
   readonly goingOn: RecoveryView | null
+  /** Absent if the list is not here and its link still works. */
+  readonly replacement?: Replacement | undefined
   /** Oldest first. The page shows the last one, and sends `{ do: 'dismiss-toast' }` when it times out. */
   readonly toasts: readonly Toast[]
   readonly returned: readonly ReturnedText[]
@@ -121,9 +123,9 @@ export interface View {
 /**
  * Why no peer can provide the list. `networks`: a peer is in the room, but no connection comes up. `older`: the peer's page must be
  * reloaded. `browser`: this browser cannot connect. `server`: the signaling server is unreachable. `full`: the room has its maximum number
- * of tabs.
+ * of tabs. `replaced`: the link was replaced.
  */
-export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full'
+export type WaitReason = 'nobody' | 'networks' | 'older' | 'browser' | 'server' | 'full' | 'replaced'
 
 export type ListView =
   /** No peer has answered yet, and nothing is stored here. */
@@ -135,7 +137,7 @@ export type ListView =
   /** There is no leader, and nothing is stored here. Shows a read-only preview of a peer's copy, last changed at `asOf`. */
   | { readonly at: 'reading'; readonly from: Person; readonly asOf: Millis; readonly name: string; readonly items: readonly Item[] }
   | { readonly at: 'here'; readonly name: string; readonly items: readonly Item[] }
-  /** An invariant failed, or the stored copy is inconsistent. It is shown so that it can be saved, but cannot be edited. */
+  /** An invariant failed, the stored copy is inconsistent, or the link was replaced. It can be saved, but not edited. */
   | { readonly at: 'stopped'; readonly name: string; readonly items: readonly Item[] }
 
 /** In the list's order, with this tab's own pending commands applied. */
@@ -172,6 +174,10 @@ export type ItemStatus =
 export type EditRefusal = 'deleted' | 'gone' | 'too-long' | 'full' | 'unknown'
 
 export type Notice =
+  /** The link was replaced by `by` (null if unknown). `wasLate`: this browser also tried to replace it. */
+  | { readonly is: 'replaced'; readonly by: Person | null; readonly wasLate: boolean }
+  /** This browser's copy continues under this link. `edits` of the old copy were not yet part of the list. */
+  | { readonly is: 'new-link'; readonly edits: number }
   /**
    * The node has stopped. `lend`: peers are connected, so `{ do: 'fresh-copy' }` works. `mends`: a reload continues from the stored data.
    */
@@ -356,6 +362,7 @@ export type Action =
   | { readonly do: 'dismiss-toast'; readonly toast: ToastId }
   | { readonly do: 'dismiss-notice'; readonly notice: Notice['is'] }
   | RecoveryAction
+  | ReplacementAction
   /** Ends the faults that a cluster panel injects into this tab. */
   | { readonly do: 'end-lab' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */
@@ -367,6 +374,25 @@ export type Action =
   | { readonly do: 'sign-in'; readonly inNewTab: boolean }
   /** Sets the name that others see. If it is empty, the user is called by their flag again. */
   | { readonly do: 'call-me'; readonly name: string }
+
+// Replacing the list's link.
+
+export interface Replacement {
+  readonly isReplaced: boolean
+  /** Why the link cannot be replaced now. `noServer`: the keeper is not connected. */
+  readonly obstacle: 'guest' | 'noMajority' | 'noServer' | null
+  readonly isUnderWay: boolean
+  /** Why the last action failed. `not-stored`: the new list could not be stored. The others are about a pasted link. */
+  readonly problem: 'not-stored' | 'not-a-link' | 'half-a-link' | 'old-link' | null
+  /** The user has just made this link in this tab, and has yet to pass it on. */
+  readonly isNew: boolean
+}
+
+export type ReplacementAction =
+  /** `replace-link` is sent after the user has confirmed. `own-link` continues a replaced list's copy as a separate list. Both navigate. */
+  | { readonly do: 'replace-link' | 'own-link' }
+  /** Navigates from a replaced list to the pasted text `link`, or sets `problem`. */
+  | { readonly do: 'open-new-link'; readonly link: string }
 
 // The lists of this browser, as the front page shows them.
 
@@ -384,6 +410,7 @@ export interface ListSummary extends Elsewhere {
   readonly boats: readonly SummaryBoat[]
   /** A disconnected person who is known to have newer entries than this browser. */
   readonly latest: Person | null
+  readonly isReplaced?: boolean | undefined
 }
 
 /** Other people who have or had a copy of a list, as far as this browser knows. */

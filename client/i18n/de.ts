@@ -378,10 +378,10 @@ export const de: Texts = {
     limit: 'Was andere schon gesehen haben, behalten sie, auch die Kopie auf ihrem Gerät.',
     keeper: 'Der Server löscht die alte Liste und speichert die neue.',
     working: 'Der Link wird ersetzt…',
+    noServer: 'Das geht erst, wenn der Server verbunden ist, denn er muss die alte Liste löschen.',
     noMajority:
       'Das geht erst, wenn die meisten Geräte mit der Liste verbunden sind. Wenn sie nicht wiederkommen, mach zuerst ohne sie weiter.',
     guest: 'Dieser Tab kann keine Liste speichern und daher keinen neuen Link erstellen. Nimm einen Browser, der die Liste speichert.',
-    older: 'Jemand hat eine ältere Version dieser Seite und muss sie zuerst neu laden.',
     failed: 'Der neue Link ließ sich in diesem Browser nicht speichern. Gib Speicherplatz frei und versuche es noch einmal.',
     isNew: 'Das ist der neue Link. Schicke ihn allen, die bleiben sollen.',
     replaced: 'Dieser Link wurde ersetzt',

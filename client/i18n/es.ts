@@ -375,10 +375,10 @@ export const es: Texts = {
     limit: 'Los demás conservan lo que ya han visto, incluida la copia de su dispositivo.',
     keeper: 'El servidor borra la lista anterior y guarda la nueva.',
     working: 'Reemplazando el enlace…',
+    noServer: 'Hay que esperar a que el servidor esté conectado, porque debe borrar la lista anterior.',
     noMajority:
       'Hay que esperar a que se conecte la mayoría de los dispositivos que tienen la lista. Si no van a volver, continúa primero sin ellos.',
     guest: 'Esta pestaña no puede guardar listas, así que no puede crear un enlace nuevo. Usa un navegador que guarde la lista.',
-    older: 'Alguien tiene una versión anterior de esta página y debe recargarla primero.',
     failed: 'No se pudo guardar el enlace nuevo en este navegador. Libera espacio y vuelve a intentarlo.',
     isNew: 'Este es el enlace nuevo. Envíalo a quienes deban seguir.',
     replaced: 'Este enlace se ha reemplazado',

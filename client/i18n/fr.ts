@@ -377,10 +377,10 @@ export const fr: Texts = {
     limit: 'Chacun garde ce qu’il a déjà vu, y compris la copie sur son appareil.',
     keeper: 'Le serveur supprime l’ancienne liste et garde la nouvelle.',
     working: 'Remplacement du lien…',
+    noServer: 'Il faut attendre que le serveur soit connecté, car il doit supprimer l’ancienne liste.',
     noMajority:
       'Il faut attendre que la plupart des appareils qui ont la liste soient connectés. S’ils ne reviendront pas, continuez d’abord sans eux.',
     guest: 'Cet onglet ne peut pas enregistrer de liste, ni donc créer un nouveau lien. Utilisez un navigateur qui enregistre la liste.',
-    older: 'Quelqu’un a une ancienne version de cette page et doit d’abord la recharger.',
     failed: 'Le nouveau lien n’a pas pu être enregistré dans ce navigateur. Libérez de l’espace et réessayez.',
     isNew: 'Voici le nouveau lien. Envoyez-le à tous ceux qui doivent rester.',
     replaced: 'Ce lien a été remplacé',

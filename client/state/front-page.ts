@@ -1,4 +1,5 @@
 /** Builds the front page's summaries of the lists stored in this browser. */
+import { factIn, storedSuccessor } from '../../shared/list-client/link-records.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
@@ -14,13 +15,19 @@ export function personOf({ id, name }: Known): Person {
   return { id, flag, name: displayName(name, flag) }
 }
 
-/** The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. */
+/**
+ * The last visited list comes first. Its boat is shown as connected while any tab of this browser has the list open. A list that this
+ * browser has under a newer link is shown only under that one.
+ */
 export async function summaries(browser: Browser, me: Person): Promise<readonly ListSummary[]> {
   const { registry, locks } = browser
   const [lists, held] = await Promise.all([registry.lists(), locks?.held() ?? new Set<string>()])
+  const successors = await Promise.all(lists.map(({ room }) => storedSuccessor(registry, room)))
+  const current = lists.filter((_, at) => successors[at] === null)
   return Promise.all(
-    lists.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
-      const nodes = nodesInState(['usable'], await registry.nodes(room)).filter(({ node }) => held.has(nodeLock(node)))
+    current.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
+      const records = await registry.nodes(room)
+      const nodes = nodesInState(['usable'], records).filter(({ node }) => held.has(nodeLock(node)))
       const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
       return {
         id: room,
@@ -32,6 +39,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
         ...new People({ members, onlyHere }).elsewhere(me, isKept),
         latest: null,
+        isReplaced: factIn(records, 'replaced') !== null,
       }
     }),
   )

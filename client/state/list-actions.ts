@@ -6,8 +6,19 @@ import { restoreTextCommands } from './item-history.ts'
 import type { ListState } from './list-state.ts'
 import type { PageAction } from './page-actions.ts'
 
-/** The actions that concern the list's cluster and its notices, not its items. */
-const CLUSTER_ACTIONS = ['dismiss-notice', 'keep-on-server', 'end-lab', 'go-on', 'use-that', 'fine', 'seen-back'] as const
+/** The actions that concern the list's cluster, link and notices, not its items. */
+const CLUSTER_ACTIONS = [
+  'dismiss-notice',
+  'keep-on-server',
+  'end-lab',
+  'go-on',
+  'use-that',
+  'fine',
+  'seen-back',
+  'replace-link',
+  'own-link',
+  'open-new-link',
+] as const
 type ClusterAction = Extract<Action, { do: (typeof CLUSTER_ACTIONS)[number] }>
 
 const isClusterAction = (action: Action): action is ClusterAction => CLUSTER_ACTIONS.some((one) => one === action.do)
@@ -75,6 +86,10 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
       return list.dismiss(action.notice)
     case 'keep-on-server':
       return void list.open.onServer.request(action.on)
+    case 'replace-link':
+    case 'own-link':
+    case 'open-new-link':
+      return list.replacement.action(action)
     case 'end-lab':
       return list.open.faults?.end()
     case 'go-on':

@@ -12,6 +12,7 @@ import { EMPTY_FRONT, linkTo, personOf, summaries, creationProblem } from './fro
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
+import type { Predecessor } from './replacement.ts'
 import { RenderScheduler, documentFrames } from './render-scheduler.ts'
 import { isPageAction, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
@@ -65,6 +66,8 @@ export class Page {
     addEventListener('pagehide', () => void this.#recordWriter?.write())
     // Other tabs may have changed the lists of the front page.
     document.addEventListener('visibilitychange', () => this.#isFrontVisible && this.#run(this.#showFront()))
+    // Another tab may have opened the link that replaces this one.
+    document.addEventListener('visibilitychange', () => this.open?.client.link.refresh())
     void browser.newerBuild.ready.then(() => this.#renderScheduler.requestRender())
     this.#schedulePoll()
     this.#run(this.#openFromUrl())
@@ -182,7 +185,8 @@ export class Page {
     await this.#navigateTo(link)
   }
 
-  async #navigateTo(link: ShareLink | null): Promise<void> {
+  /** `from`: the list that this one continues. */
+  async #navigateTo(link: ShareLink | null, from?: Predecessor): Promise<void> {
     const navigation = ++this.#navigations
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()
@@ -199,9 +203,17 @@ export class Page {
       this.#renderScheduler.requestRender()
     })
     if (isOvertaken()) return list.open.leave()
+    if (from !== undefined) list.replacement.inherit(from)
     this.#list = list
     this.#recordWriter = new ListRecordWriter(this.#browser, () => list.record())
     this.#renderScheduler.render()
+  }
+
+  /** Goes to the link that continues the open list. The old link leaves the history, so that Back does not return to it. */
+  #follow(list: ListState, secret: string): void {
+    const link: ShareLink = { secret, page: 'list' }
+    history.replaceState(null, '', cleanFragment(link))
+    this.#run(this.#navigateTo(link, list.replacement.handOver()))
   }
 
   #closeList(): void {
@@ -346,6 +358,13 @@ export class Page {
     if (list === null) {
       if (this.#secret === null) this.#screen = practiceScreen() ?? this.#front
       return
+    }
+    const { next } = list.replacement
+    if (next !== null) return this.#follow(list, next)
+    if (list.replacement.update()) {
+      // The list page reads its settings and drafts when it is created, so it is removed until the next render.
+      this.#screen = null
+      return this.#renderScheduler.requestRender()
     }
     const page = parseFragment(location.hash)?.page ?? 'list'
     const shown = { panel: page !== 'list', whole: page === 'lab', toRename: this.#toRename !== null }

@@ -78,6 +78,18 @@ export class People {
     )
   }
 
+  /** Remembers the names and flags of the members under an earlier link, for the list's history. They do not count as having this list. */
+  inherit(members: readonly KnownMember[]): void {
+    for (const member of members) {
+      const { node, person, device } = member
+      if (device === 'server' || this.#members.has(node)) continue
+      this.#members.set(node, { ...member, isFormer: true })
+      if (!this.#known.has(person.id)) this.remember([person])
+      const flag = readFlag(member.flag)
+      if (flag !== null && !this.#flags.has(person.id)) this.#flags.set(person.id, flag)
+    }
+  }
+
   /** Records the current names of the people behind these tabs. */
   rememberTabs(tabs: ConnectedTabs['tabs']): void {
     this.remember(tabs.map(({ person }) => person))
@@ -117,7 +129,7 @@ export class People {
 
   /** Other people who have or had a copy, as far as this browser knows. Keepers are left out. */
   others(me: Pick<Known, 'id'>): readonly Person[] {
-    const browsers = this.members.filter(({ device }) => device !== 'server')
+    const browsers = this.members.filter(({ device, isFormer }) => device !== 'server' && isFormer !== true)
     return peopleOf(browsers, me).map((known) => this.person(known))
   }
 

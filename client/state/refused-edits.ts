@@ -37,6 +37,14 @@ export class Refusals {
     if (this.get(item) !== undefined) this.#stored.value = this.#without(item)
   }
 
+  /** Moves all texts to the list that continues this one. */
+  moveTo(other: Refusals): void {
+    for (const [item, refused] of this.#stored.value) {
+      other.set(item, refused)
+      this.delete(item)
+    }
+  }
+
   #without(item: ItemId): readonly Entry[] {
     return this.#stored.value.filter(([id]) => id !== item)
   }

@@ -49,6 +49,8 @@ export interface AppliedUnion {
 
 export class ListReplica extends HostedReplica<CommandResult> {
   override readonly onDemand: OnDemand
+  /** The session that submitted the final entry. Null if there is none, or if it arrived in a snapshot. */
+  finalSession: string | null = null
   readonly #applied: ((applied: AppliedCommand) => void) | undefined
   readonly #united: ((united: AppliedUnion) => void) | undefined
   /** Unions whose last part has not arrived, by session. */
@@ -190,6 +192,7 @@ export class ListReplica extends HostedReplica<CommandResult> {
     const before = this.#applied === undefined ? null : this.#editTarget(entry)
     const outcome = super.apply(entry, batch)
     if (outcome === null || entry.body.type !== 'command') return null
+    if (this.link.replacedBy !== undefined) this.finalSession = outcome.session
     const { bytes } = entry.body.command
     const command = this.#applied === undefined || outcome.isRepeated ? null : this.read(bytes)
     if (command !== null) {

@@ -45,6 +45,8 @@ export interface KnownMember {
   readonly device: Device | null
   /** When the node was last connected, by the wall clock, rounded to a minute. Null if it was never connected to this browser. */
   readonly at: Millis | null
+  /** The node was a member under an earlier link of the list. Only its person's name and flag still matter. */
+  readonly isFormer?: true
   /** The flag that the page draws for this person. Absent in records of older builds, and until the flag is settled. */
   readonly flag?: { readonly hue: string; readonly pattern: string } | undefined
 }

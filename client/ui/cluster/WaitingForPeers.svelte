@@ -5,10 +5,20 @@
   import { linksAtOtherOrigins } from '../list/phone-links.ts'
   import Lazy from '../components/Lazy.svelte'
   import type { WaitReason, View, Action } from '../../view.ts'
+  import { textsOf } from '../../i18n/language.svelte.ts'
   import { sentences, GENERAL } from '../messages/general.ts'
   import { iceProblemText } from '../messages/ice-problems.ts'
 
-  let { view, onremind, onaction }: { view: View; onremind: () => void; onaction: (action: Action) => void } = $props()
+  interface Props {
+    view: View
+    onremind: () => void
+    /** Asks for the link that replaced this one. */
+    onpaste: () => void
+    onaction: (action: Action) => void
+  }
+  let { view, onremind, onpaste, onaction }: Props = $props()
+
+  const REPLACE_LINK = textsOf('replaceLink')
 
   /** Null while the page is still searching for peers. */
   let why = $derived(view.list.at === 'waiting' ? view.list.why : null)
@@ -22,6 +32,7 @@
     browser: [GENERAL.noLinks, GENERAL.noLinksMore],
     server: [GENERAL.noServer, GENERAL.noServerMore],
     full: [GENERAL.full, GENERAL.fullMore],
+    replaced: [REPLACE_LINK.replaced, REPLACE_LINK.ask],
   })
 
   /** Other origins of this computer that may have stored the list. Fetched up front, so that the answer causes no layout shift. */
@@ -56,6 +67,8 @@
     <div class="acts">
       {#if why === 'nobody'}
         <button type="button" class="button line" onclick={onremind}><Icon name="copy" />{GENERAL.copyReminder}</button>
+      {:else if why === 'replaced'}
+        <button type="button" class="button line" onclick={onpaste}>{REPLACE_LINK.paste}</button>
       {/if}
       <a class="button text" href="./">{GENERAL.goToMyLists}</a>
     </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A dialog with a single text field, for a name or a share link. */
+  import type { Snippet } from 'svelte'
   import Sheet from './Sheet.svelte'
   import { cleanLine } from '../../text/clean.ts'
   import { limitLength } from '../browser/limited-input.ts'
@@ -14,8 +15,10 @@
     problem?: string | null
     onkeep: (value: string) => void
     onclose: () => void
+    /** Content below the field. */
+    children?: Snippet
   }
-  let { title, label, value = '', act, max, problem = null, onkeep, onclose }: Props = $props()
+  let { title, label, value = '', act, max, problem = null, onkeep, onclose, children }: Props = $props()
 
   const id = $props.id()
 
@@ -44,6 +47,7 @@
     <button type="submit" class="button solid">{act}</button>
   </form>
   <p {id} role="alert">{problem ?? ''}</p>
+  {@render children?.()}
 </Sheet>
 
 <style>

@@ -54,6 +54,10 @@ export interface ShareProps extends Record<string, unknown> {
   /** The keeper's status. Null if the server keeps no lists. Absent if the list is not open. */
   readonly onServer?: ServerCopy | null
   readonly onkeep?: (on: boolean) => void
+  /** Asks to replace the link. Absent if the list is not open. */
+  readonly onreplace?: (() => void) | undefined
+  /** The user has just made this link. */
+  readonly isNew?: boolean
   readonly onclose: () => void
 }
 

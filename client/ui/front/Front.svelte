@@ -73,8 +73,13 @@
     }
     return [
       // A rename is a replicated edit, so it needs the list to be open.
-      { is: 'act', label: `${GENERAL.rename}…`, act: () => onaction({ do: 'open', link: of.link, toRename: true }) },
-      { is: 'act', label: GENERAL.share, act: () => (sheet = { is: 'share', list: of }) },
+      {
+        is: 'act',
+        label: `${GENERAL.rename}…`,
+        off: of.isReplaced === true,
+        act: () => onaction({ do: 'open', link: of.link, toRename: true }),
+      },
+      { is: 'act', label: GENERAL.share, off: of.isReplaced === true, act: () => (sheet = { is: 'share', list: of }) },
       { is: 'act', label: `${GENERAL.saveACopy}…`, act: () => (sheet = { is: 'save', list: of }) },
       { is: 'act', label: `${GENERAL.forget}…`, tone: 'trouble', act: () => (sheet = { is: 'forget', list: of }) },
     ]

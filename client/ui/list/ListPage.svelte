@@ -86,6 +86,10 @@
   const choosing = sustained(() => view.clusterView.mood === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
+  let hasNewLink = $derived(view.replacement?.isNew === true)
+  $effect(() => {
+    if (hasNewLink) controls.sheet = 'new-link'
+  })
   let isToRename = untrack(() => screen.toRename === true)
   $effect.pre(() => {
     if (locked || !isToRename) return
@@ -142,7 +146,7 @@
     return ownCopyText(view.goingOn?.copy ?? null, away, Date.now())
   })
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
-    if (list.at === 'waiting' || list.at === 'reading' || controls.offline.away !== null) return 'still'
+    if (list.at === 'waiting' || list.at === 'reading' || notice?.is === 'replaced' || controls.offline.away !== null) return 'still'
     if (list.at !== 'here') return 'solid'
     return view.clusterView.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
   })
@@ -213,7 +217,7 @@
     {#snippet search()}
       {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
     {/snippet}
-    {#if list.at !== 'looking'}
+    {#if list.at !== 'looking' && view.replacement?.isReplaced !== true}
       <ClusterButton
         {clusterView}
         words={joinStatusText(view)}
@@ -253,7 +257,7 @@
         {/key}
       {/if}
       {#if list.at === 'looking' || list.at === 'waiting'}
-        <WaitingForPeers {view} onremind={remind} {onaction} />
+        <WaitingForPeers {view} onremind={remind} onpaste={ACTIONS.share} {onaction} />
       {:else}
         <Title
           {name}

@@ -8,6 +8,8 @@
   import Lazy from '../components/Lazy.svelte'
   import type { SheetsProps } from '../components/lazy-parts.ts'
   import { copyAll } from '../components/menus.ts'
+  import ReplacedSheet from './ReplacedSheet.svelte'
+  import ReplaceLinkSheet from './ReplaceLinkSheet.svelte'
   import SaveSheet from './SaveSheet.svelte'
   import ShareSheet from './ShareSheet.svelte'
   import type { NewItem } from '../../view.ts'
@@ -32,12 +34,24 @@
   $effect(() => {
     // There is a leader again, so forcing a new cluster is no longer offered.
     if (controls.sheet === 'go-on' && !view.goingOn?.offer) controls.sheet = null
+    // Another user was first, which the notice says.
+    if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) controls.sheet = null
     // The item's history is no longer available.
     if (controls.sheet === 'history' && view.history(controls.openHistory?.of ?? '') === null) controls.sheet = null
   })
 </script>
 
-{#if controls.sheet === 'share'}
+{#if controls.sheet === 'share' && view.replacement?.isReplaced === true}
+  <ReplacedSheet
+    replacement={view.replacement}
+    hasCopy={'items' in view.list}
+    {onaction}
+    onsave={() => (controls.sheet = 'save')}
+    {onclose}
+  />
+{:else if controls.sheet === 'replace-link'}
+  <ReplaceLinkSheet {view} {onaction} ongoon={() => (controls.sheet = 'go-on')} {onclose} />
+{:else if controls.sheet === 'share' || controls.sheet === 'new-link'}
   <ShareSheet
     {name}
     {link}
@@ -48,6 +62,8 @@
     serverCopy={view.elsewhere.serverCopy}
     onServer={view.onServer}
     onkeep={(on) => onaction({ do: 'keep-on-server', on })}
+    onreplace={view.replacement && (() => (controls.sheet = 'replace-link'))}
+    isNew={controls.sheet === 'new-link'}
     {onclose}
   />
 {:else if controls.sheet === 'keys'}

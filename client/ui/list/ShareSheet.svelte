@@ -12,11 +12,14 @@
   import { linkMessage, phoneLinks, willWarn } from './phone-links.ts'
   import type { QrCode } from './qr-code.ts'
   import Sheet from '../components/Sheet.svelte'
+  import { textsOf } from '../../i18n/language.svelte.ts'
   import { shareTitles, GENERAL } from '../messages/general.ts'
   import { IMPORT_EXPORT } from '../messages/import-export.ts'
   import { whoCanRead } from '../messages/share.ts'
 
-  let { name, link, oncopy, serverCopy, onServer, onkeep, onclose }: ShareProps = $props()
+  let { name, link, oncopy, serverCopy, onServer, onkeep, onreplace, isNew = false, onclose }: ShareProps = $props()
+
+  const REPLACE_LINK = textsOf('replaceLink')
 
   /** Links that work from other devices, best first. Null while loading. */
   let links = $state.raw<readonly string[] | null>(null)
@@ -66,6 +69,7 @@
 </script>
 
 <Sheet {...shareTitles(name)} {onclose}>
+  {#if isNew}<p class="new" role="status">{REPLACE_LINK.isNew}</p>{/if}
   {#if canSend}
     <div class="send">
       <button type="button" class="button solid" onclick={send}><Icon name="send" />{GENERAL.send}</button>
@@ -118,12 +122,19 @@
         >{GENERAL.showItLarge}</button
       >
     {/if}
+    {#if onreplace !== undefined}
+      <button type="button" class="button small text" onclick={onreplace}>{REPLACE_LINK.action}…</button>
+    {/if}
   </p>
   <p class="fine">{whoCanRead(serverCopy, onServer)}</p>
   {#if onServer && onServer.is !== 'unreachable' && onkeep !== undefined}<KeeperOffer copy={onServer} {onkeep} />{/if}
 </Sheet>
 
 <style>
+  .new {
+    margin-bottom: var(--s4);
+    font-weight: 600;
+  }
   .send {
     display: grid;
     grid-auto-columns: 1fr;

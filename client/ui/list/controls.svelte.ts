@@ -37,6 +37,8 @@ export interface LocalToast {
 export type SheetName =
   | 'clear-suggestions'
   | 'share'
+  | 'replace-link'
+  | 'new-link'
   | 'keys'
   | 'forget'
   | 'name'

@@ -13,5 +13,5 @@ export function joinIndicatorOf({ list, me }: View): JoinIndicator | null {
   const { hue } = me.flag
   if (list.at === 'copying') return { hue, along: list.share, wake: list.share }
   if (list.at === 'looking') return { hue, along: 0, wake: null }
-  return list.at === 'waiting' ? { hue, along: 0.3, wake: null } : null
+  return list.at === 'waiting' && list.why !== 'replaced' ? { hue, along: 0.3, wake: null } : null
 }

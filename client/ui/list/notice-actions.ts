@@ -15,6 +15,7 @@ export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, contr
   else if (act === 'take-along') location.assign('./')
   // A new tab, because this one may hold edits that are not stored.
   else if (notice.is === 'moved' && act === 'new-address') open(notice.to + location.hash, '_blank', 'noopener')
+  else if (act === 'options') controls.sheet = 'share'
   else if (act === 'save') controls.sheet = 'save'
   else if (act === 'by-https') {
     if (notice.is === 'guest' && notice.byHttps !== null) location.assign(notice.byHttps)

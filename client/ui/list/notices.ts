@@ -9,9 +9,11 @@ export type ShownNotice = Notice | RecoveryNotice
 
 const SIGN_IN = textsOf('signIn')
 const MOVED = textsOf('moved')
+const REPLACE_LINK = textsOf('replaceLink')
 
 /** Highest priority first: risks of losing edits, then delays, then information. */
 const PRIORITY: readonly ShownNotice['is'][] = [
+  'replaced',
   'stopped',
   'no-room',
   'no-storage',
@@ -25,6 +27,7 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'newcomer',
   'read-along',
   'back',
+  'new-link',
   'no-links',
   'own-tabs',
   'guest',
@@ -69,6 +72,7 @@ function recoveryNotices({ goingOn, list, clusterView }: View): readonly Recover
 export type NoticeAction = keyof ReturnType<typeof labels>
 const labels = () => ({
   who: GENERAL.who,
+  options: REPLACE_LINK.options,
   save: GENERAL.saveACopy,
   'fresh-copy': GENERAL.freshCopy,
   reload: GENERAL.reload,
@@ -108,6 +112,8 @@ export interface NoticeAppearance {
 }
 
 const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
+  replaced: { tone: 'pending', icon: 'info', acts: ['options'] },
+  'new-link': { tone: 'plain', icon: 'info', acts: ['got-it'] },
   stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
   'no-room': { tone: 'trouble', icon: 'storage', acts: ['save'] },

@@ -5,6 +5,7 @@ import { GENERAL, count, listUsers, nameOf, when } from './general.ts'
 
 const PROBLEMS = textsOf('problems')
 const FRONT = textsOf('front')
+const REPLACE_LINK = textsOf('replaceLink')
 const SERVER = textsOf('server')
 const SERVER_COPY = textsOf('serverCopy')
 
@@ -14,6 +15,7 @@ export function problemText(problem: FrontProblem): string {
 
 /** A list's summary on the front page. `holds`: its item count and pending edits. `has`: who else has it. */
 export function summaryTexts(list: ListSummary, now: Millis): { readonly holds: string; readonly has: string } {
+  if (list.isReplaced === true) return { holds: `${count(list.items, 'item')} · ${REPLACE_LINK.mark}`, has: '' }
   return { holds: contentsText(list, now), has: holdersText(list) }
 }
 

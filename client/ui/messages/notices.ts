@@ -15,8 +15,14 @@ type NoticeFormatters = {
 const TEXTS = textsOf('notices')
 const SIGN_IN = textsOf('signIn')
 const MOVED = textsOf('moved')
+const REPLACE_LINK = textsOf('replaceLink')
 
 const NOTICES: NoticeFormatters = {
+  replaced: ({ by, wasLate }) => [
+    by === null ? REPLACE_LINK.replaced : REPLACE_LINK.replacedBy(nameOf(by)),
+    sentences(wasLate ? REPLACE_LINK.tooLate : '', REPLACE_LINK.readOnly),
+  ],
+  'new-link': ({ edits }) => [REPLACE_LINK.moved, edits > 0 ? REPLACE_LINK.carried(edits) : REPLACE_LINK.oldIsDead],
   stopped: ({ lend }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, lend ? TEXTS.othersAreFine : '')],
   'no-room': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
   'too-old': () => TEXTS.tooOld,

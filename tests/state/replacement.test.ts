@@ -1,0 +1,67 @@
+/** What the page takes along to a list's new link. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { inheritSettings } from '../../client/state/inherit-settings.ts'
+import { People } from '../../client/state/people.ts'
+import { Refusals } from '../../client/state/refused-edits.ts'
+import { keyOf } from '../../client/storage/web-storage.ts'
+import type { KnownMember } from '../../shared/supervisor/ports.ts'
+
+/** As in a browser, its own keys are the stored keys. */
+function fakeStorage(): Record<string, string> {
+  const stored = Object.create({
+    getItem: (key: string) => stored[key] ?? null,
+    setItem: (key: string, value: string) => void (stored[key] = value),
+    removeItem: (key: string) => delete stored[key],
+  }) as Record<string, string>
+  return stored
+}
+
+beforeEach(() => {
+  vi.stubGlobal('localStorage', fakeStorage())
+  vi.stubGlobal('sessionStorage', fakeStorage())
+})
+afterEach(() => vi.unstubAllGlobals())
+
+const [OLD, NEW] = [
+  { room: 'old-room', secret: 'old' },
+  { room: 'new-room', secret: 'new' },
+]
+const [oldKey, newKey, otherKey] = ['old', 'new', 'other'].map((secret) => keyOf(`https://example.org/#${secret}`))
+
+test('folded sections and drafts move to the new link once, and those of other lists stay', () => {
+  localStorage.setItem(`flotilla-folded:${oldKey}`, '["a.1"]')
+  localStorage.setItem(`flotilla-folded:${otherKey}`, '["b.1"]')
+  localStorage.setItem(`flotilla-left:${oldKey}:tab`, 'draft')
+  sessionStorage.setItem(`flotilla-typed:${oldKey}`, 'draft')
+  expect([inheritSettings(OLD, NEW), inheritSettings(OLD, NEW)]).toEqual([true, false])
+  expect(Object.fromEntries(Object.entries(localStorage))).toEqual({
+    [`flotilla-folded:${newKey}`]: '["a.1"]',
+    [`flotilla-folded:${otherKey}`]: '["b.1"]',
+    [`flotilla-left:${newKey}:tab`]: 'draft',
+  })
+  expect(Object.fromEntries(Object.entries(sessionStorage))).toEqual({ [`flotilla-typed:${newKey}`]: 'draft' })
+})
+
+test('refused texts of the old link are added to those of the new link', () => {
+  const refuse = (room: string, text: string): void =>
+    new Refusals(room).set(text, {
+      item: { id: text, text, revision: 1, done: false, standing: { is: 'refused', why: 'gone', by: null } },
+      after: null,
+    })
+  refuse(OLD.room, 'Tent')
+  refuse(NEW.room, 'Rope')
+  inheritSettings(OLD, NEW)
+  expect([OLD, NEW].map(({ room }) => new Refusals(room).all.map(({ item }) => item.text))).toEqual([[], ['Rope', 'Tent']])
+})
+
+test('members under the old link keep their names across a reload, but do not count as having the new list', () => {
+  const members: KnownMember[] = [
+    { node: 'n1', person: { id: 'eve', name: 'Eve' }, device: 'phone', at: 0 },
+    { node: 'n2', person: { id: 'keeper', name: 'example.org' }, device: 'server', at: 0 },
+  ]
+  const people = new People({ onlyHere: true })
+  people.inherit(members)
+  const reloaded = new People({ onlyHere: true, members: people.members })
+  expect(reloaded.person({ id: 'eve', name: '' }).name).toBe('Eve')
+  expect(reloaded.elsewhere({ id: 'ann' }, undefined)).toEqual({ others: [], onlyHere: true })
+})
