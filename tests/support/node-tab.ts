@@ -16,7 +16,8 @@ import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import type { SignalingRefusal } from '../../shared/signaling.ts'
+import type { KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import { createSecret } from '../../shared/wire/share-link.ts'
 
 interface NodeBrowserOptions {
   /** Without direct connections, all traffic uses the server relay. */
@@ -60,6 +61,7 @@ export class NodeBrowser {
     const signalingFor = signalingAt(this.#address, clock)
     const changes = new Set<() => void>()
     const visibility = { isSeen: true }
+    const link = { secret, createSecret: () => createSecret(crypto.getRandomValues(new Uint8Array(16))), isKept: () => false }
     const opened = await openLink(
       {
         secret,
@@ -73,7 +75,7 @@ export class NodeBrowser {
         device: 'phone',
         isSeen: () => visibility.isSeen,
       },
-      (options) => ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed())),
+      (options) => ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed()), {}, link),
     )
     return new NodeTab(opened, secret, changes, visibility)
   }
@@ -97,6 +99,10 @@ export class NodeTab {
   /** See `Mesh.counts`. */
   get counts(): Readonly<Record<string, number>> {
     return this.#mesh.counts
+  }
+
+  get keepStatus(): KeepStatus {
+    return this.#mesh.keepStatus
   }
 
   /** The texts of the agreed items. */
@@ -123,9 +129,9 @@ export class NodeTab {
   }
 
   /** Asks the keeper to keep or forget the list. Returns the server's refusal, or null on success. */
-  async keep(on: boolean, secret = this.#secret): Promise<SignalingRefusal | null> {
+  async keep(on: boolean, secret = this.#secret, replaces?: string): Promise<SignalingRefusal | null> {
     await this.until(({ client }) => client.status.signaling === 'up')
-    return this.#mesh.keep({ secret, on })
+    return this.#mesh.keep({ secret, on, ...(replaces !== undefined && { replaces }) })
   }
 
   hide(): void {

@@ -1,0 +1,104 @@
+/** Tests what keepers do when a list's link is replaced, with real signaling and real storage. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { portsOn } from '../../server/keeper/ports.ts'
+import { RemoteList, type RemoteListState } from '../../server/keeper/remote-list.ts'
+import { RemoteServer } from '../../server/keeper/remote-server.ts'
+import { KeeperStorage } from '../../server/keeper/storage.ts'
+import { Problems } from '../../server/problems.ts'
+import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
+import { systemClock } from '../../shared/adapters/clock.ts'
+import { FINAL_STOP } from '../../shared/keeper/decision.ts'
+import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+
+const ITEM = 'Quince-jelly'
+const PATIENTLY = { timeout: 20_000 }
+
+function emptyFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  return join(folder, 'lists')
+}
+
+async function start(options: Partial<ServerOptions>): Promise<RunningServer> {
+  const server = await startServer({ port: 0, host: 'localhost', ...options })
+  onTestFinished(() => server.close())
+  return server
+}
+
+async function open(browser: NodeBrowser, secret: string): Promise<NodeTab> {
+  const tab = await browser.open(secret)
+  onTestFinished(() => tab.close())
+  return tab
+}
+
+async function replace(tab: NodeTab): Promise<string> {
+  const replaced = await tab.client.link.replace()
+  if (!replaced.ok) throw new Error(replaced.error)
+  return replaced.value
+}
+
+const isLedByKeeper = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
+
+function contains(folder: string, text: string): boolean {
+  const files = readdirSync(folder).map((name) => join(folder, name))
+  return files.some((file) => statSync(file).isFile() && readFileSync(file).includes(text))
+}
+
+test('K22: a keeper erases a replaced list by itself, and after a restart still refuses to keep it and tells newcomers', async () => {
+  const keep = emptyFolder()
+  const server = await start({ keep })
+  const home = new NodeBrowser(server.port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  await tab.keep(true)
+  await tab.until(isLedByKeeper)
+  expect(contains(keep, ITEM)).toBe(true)
+  await replace(tab)
+  expect(tab.client.replica.link.replacedBy).toBeDefined()
+  await vi.waitFor(() => expect([contains(keep, ITEM), contains(keep, secret)]).toEqual([false, false]), PATIENTLY)
+  tab.close()
+  await server.close()
+
+  const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret)
+  expect(await newcomer.keep(true)).toBe('not-stored')
+  expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
+})
+
+test('K22: a full server keeps the new list in place of the old one, even if its keeper has not noticed the replacement', async () => {
+  const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1 } })
+  const home = new NodeBrowser(port)
+  const [old, secret] = [await home.createList(ITEM), await home.createList(ITEM)]
+  const [oldTab, tab] = [await open(home, old), await open(home, secret)]
+  await oldTab.keep(true)
+  await oldTab.until(isLedByKeeper)
+  expect(await tab.keep(true)).toBe('too-many-lists')
+  expect(await tab.keep(true, secret, old)).toBeNull()
+  await tab.until(isLedByKeeper)
+  expect(oldTab.keepStatus).toEqual({ keeps: false, decidedAt: FINAL_STOP })
+})
+
+test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of the replacement', async () => {
+  const { port } = await start({})
+  const home = new NodeBrowser(port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  const [folder, clock] = [emptyFolder(), systemClock()]
+  const storage = new KeeperStorage(folder, new Problems(() => {}))
+  const states: RemoteListState['is'][] = []
+  const ports = { clock, openPorts: portsOn(storage, clock), purge: () => storage.purge() }
+  const server = new RemoteServer(`http://localhost:${port}/`, [])
+  const list = new RemoteList({ ...ports, server, secret, onState: ({ is }) => void states.push(is) })
+  void list.run()
+  onTestFinished(() => list.close().then(() => storage.close()))
+  await vi.waitFor(() => expect(states).toContain('kept'), PATIENTLY)
+  await replace(tab)
+  tab.close()
+  await vi.waitFor(() => expect(states.at(-1)).toBe('replaced'), PATIENTLY)
+  expect([contains(folder, ITEM), contains(folder, secret)]).toEqual([false, false])
+  const newcomer = await open(new NodeBrowser(port), secret)
+  await newcomer.until(({ client }) => client.link.isReplaced)
+  expect(newcomer.items).toEqual([])
+})

@@ -1,0 +1,132 @@
+import { expect, onTestFinished, test } from 'vitest'
+import type { NewLink } from '../../shared/list-client/link-replacement.ts'
+import type { SimMachine } from '../../shared/sim/machine.ts'
+import type { BrowserTab } from '../../shared/sim/page.ts'
+import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
+
+type Three<T> = readonly [T, T, T]
+
+/** Three devices that vote, and have the item `milk`. `older`: the devices that run the previous build. */
+async function threeDevices(older: readonly number[] = []): Promise<{ all: LinkBrowsers; tabs: Three<BrowserTab>; on: Three<SimMachine> }> {
+  const all = new LinkBrowsers(3)
+  onTestFinished(() => expect(all.simulation.violation).toBeNull())
+  const join = (index: number): BrowserTab => {
+    const machine = all.newMachine()
+    return all.open(machine, all.first, Object.assign(machine.newTab(null), { isOlder: older.includes(index) }))
+  }
+  const tabs = [await all.createList(older.includes(0)), join(1), join(2)] as const
+  await all.pass(4_000)
+  all.add(tabs[0], 'milk')
+  await all.pass(500)
+  return { all, tabs, on: [all.machines[0]!, all.machines[1]!, all.machines[2]!] }
+}
+
+async function resultOf(all: LinkBrowsers, promise: Promise<NewLink>): Promise<NewLink | undefined> {
+  const results: NewLink[] = []
+  void promise.then((result) => results.push(result))
+  await all.pass(30_000, () => results.length > 0)
+  return results[0]
+}
+
+async function replace(all: LinkBrowsers, tab: BrowserTab): Promise<string> {
+  const result = await resultOf(all, clientOf(tab)!.link.replace())
+  if (result?.ok !== true) throw new Error(`the link was not replaced: ${JSON.stringify(result)}`)
+  return result.value
+}
+
+test('G20: of two concurrent replacements the first wins, and a later edit stays pending until its device opens the new link', async () => {
+  const { all, tabs, on } = await threeDevices()
+  const [first, second] = [clientOf(tabs[0])!.link.replace(), clientOf(tabs[1])!.link.replace()]
+  await all.pass(5_000, () => clientOf(tabs[0])!.link.isReplaced)
+  all.add(tabs[2], 'late')
+  const results = [await resultOf(all, first), await resultOf(all, second)]
+  expect(results.filter((result) => result?.ok === false)).toEqual([{ ok: false, error: 'lost' }])
+  await all.pass(3_000)
+  expect([textsOf(tabs[2]), clientOf(tabs[2])!.proposals.count]).toEqual([['milk'], 1])
+  const secret = successorOf(tabs[0]) ?? successorOf(tabs[1])!
+  tabs.forEach((tab, at) => all.open(on[at]!, secret, tab))
+  await all.pass(6_000)
+  for (const tab of tabs) expect(textsOf(tab)).toEqual(['late', 'milk'])
+  expect(clientOf(tabs[2])!.link.inherited).toMatchObject([{ record: { secret: all.first }, edits: 1 }])
+})
+
+test('G21: a newcomer and a returning member learn of the replacement, and the newcomer gets no item', async () => {
+  const { all, tabs, on } = await threeDevices()
+  tabs[2].page!.leave()
+  await replace(all, tabs[0])
+  all.open(on[1], all.first, tabs[1])
+  const [newcomer] = [all.open(all.newMachine(), all.first), all.open(on[2], all.first, tabs[2])]
+  await all.pass(15_000)
+  for (const tab of [newcomer, tabs[2]]) expect(clientOf(tab)!.link.state).toEqual({ is: 'replaced', successor: null })
+  expect([textsOf(newcomer), textsOf(tabs[2])]).toEqual([[], ['milk']])
+  expect(clientOf(tabs[2])!.canForceNewCluster).toBe(false)
+})
+
+test.each([
+  ['follower', 2],
+  ['leader', 0],
+])('G20: an older tab that is a %s cannot prevent a replacement, and stops', async (role, older) => {
+  const { all, tabs } = await threeDevices([older])
+  expect(clientOf(tabs[older]!)!.status.role).toBe(role)
+  await replace(all, tabs[1])
+  expect(clientOf(tabs[older]!)!.replica.stop).toEqual({ type: 'level', level: 6 })
+})
+
+test('G22: a replacement is completed with all agreed edits, at whichever moment the replacing tab crashes', async () => {
+  const outcomes = new Set<boolean>()
+  for (let delay = 0; delay < 560; delay += 70) {
+    const { all, tabs, on } = await threeDevices()
+    void clientOf(tabs[1])!.link.replace()
+    await all.pass(delay)
+    tabs[1].page!.crash()
+    await all.pass(500)
+    all.open(on[1], all.first, tabs[1])
+    await all.pass(delay === 0 ? 1_000 : 12_000, () => successorOf(tabs[1]) !== null)
+    const secret = successorOf(tabs[1])
+    outcomes.add(secret !== null)
+    expect(clientOf(tabs[0])!.link.isReplaced).toBe(secret !== null)
+    all.open(on[1], secret ?? all.first, tabs[1])
+    await all.pass(500)
+    expect(textsOf(tabs[1])).toEqual(['milk'])
+  }
+  expect(outcomes).toContain(true)
+})
+
+test('G23: a device that went on alone and missed two replacements brings its agreed and its pending edits along', async () => {
+  const { all, tabs, on } = await threeDevices()
+  const reconnect = all.isolate(on[2])
+  await all.pass(20_000, () => clientOf(tabs[2])!.canForceNewCluster)
+  void clientOf(tabs[2])!.forceNewCluster()
+  await all.pass(1_000)
+  all.add(tabs[2], 'alone')
+  await all.pass(500)
+  all.add(tabs[2], 'pending')
+  all.open(on[0], await replace(all, tabs[0]), tabs[0])
+  await all.pass(1_000)
+  const newest = await replace(all, tabs[0])
+  all.open(on[0], newest, tabs[0])
+  reconnect()
+  await all.pass(3_000)
+  expect(clientOf(tabs[2])!.link.isReplaced).toBe(true)
+  all.open(on[2], newest, tabs[2])
+  await all.pass(8_000)
+  expect(textsOf(tabs[0])).toEqual(['alone', 'milk', 'pending'])
+  expect([...on[2].storage.lists.values()].map(({ secret }) => secret)).toEqual([newest])
+})
+
+test('G24: a device continues its copy with its pending edits under its own link, and can still follow the new link', async () => {
+  const { all, tabs, on } = await threeDevices()
+  const reconnect = all.isolate(on[2])
+  all.add(tabs[2], 'pending')
+  const secret = await replace(all, tabs[0])
+  all.open(on[0], secret, tabs[0])
+  reconnect()
+  await all.pass(3_000)
+  const own = await resultOf(all, clientOf(tabs[2])!.link.continueAlone())
+  all.open(on[2], own?.ok === true ? own.value : '', tabs[2])
+  await all.pass(2_000)
+  expect([textsOf(tabs[2]), textsOf(tabs[0]), clientOf(tabs[2])!.link.state]).toEqual([['milk', 'pending'], ['milk'], { is: 'current' }])
+  all.open(on[2], secret, tabs[2])
+  await all.pass(6_000)
+  expect(textsOf(tabs[0])).toEqual(['milk', 'pending'])
+})

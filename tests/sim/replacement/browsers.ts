@@ -1,0 +1,217 @@
+/** Simulated browsers whose list may get new links. Each link has its own network, as it has its own signaling room. */
+import { createListNode } from '../../../shared/list-client/create-list.ts'
+import { ListClient } from '../../../shared/list-client/list-client.ts'
+import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
+import { SimMachine } from '../../../shared/sim/machine.ts'
+import { Network } from '../../../shared/sim/network.ts'
+import { SimPage, type BrowserTab, type PageOwner } from '../../../shared/sim/page.ts'
+import { Simulation } from '../../../shared/sim/simulation.ts'
+import type { Barrier, Station } from '../../../shared/sim/transport.ts'
+import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
+import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
+import type { Outbox } from '../../../shared/supervisor/ports.ts'
+import { packCommand, unpackCommand } from '../../../shared/wire/commands.ts'
+import { keysOf } from '../../../shared/wire/keys.ts'
+import { createSecret, fromBase64url } from '../../../shared/wire/share-link.ts'
+import { FIRST } from '../recovery/browsers.ts'
+import { profileOf } from '../recovery/run.ts'
+
+export class LinkBrowsers implements PageOwner {
+  readonly simulation: Simulation
+  readonly profile: PageOwner['profile']
+  readonly settings: PageOwner['settings']
+  readonly prng: PageOwner['prng']
+  readonly transition = undefined
+  readonly machines: SimMachine[] = []
+  /** Every secret that was generated, with the secret of the list in which that happened. */
+  readonly parents = new Map<string, string | null>()
+  readonly first: string
+  /** The texts that were shown as agreed or stored in an outbox, so that they must not be lost. */
+  readonly durable = new Set<string>()
+  readonly network: PageOwner['network'] = {
+    transport: (station) => this.#networkOf(this.secretOf((station as SimPage).seat)).transport(station),
+    updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
+  }
+  readonly #networks = new Map<string, Network>()
+  readonly #barriers = new Set<Barrier>()
+  readonly #secrets = new Map<BrowserTab, string>()
+  /** For each page that knows of a replacement, the number of machines that existed when it learned of it. */
+  readonly #machinesAtReplacement = new Map<Station, number>()
+
+  constructor(seed: number) {
+    this.simulation = new Simulation({ seed, budget: 300_000, trace: null })
+    this.profile = { ...profileOf(seed), sessions: SESSIONS, eagerLevel: EAGER_LEVEL }
+    this.settings = this.profile.settings
+    this.prng = { clock: this.simulation.prng('clock'), disk: this.simulation.prng('disk') }
+    this.first = this.#newSecret(null)
+  }
+
+  get pages(): readonly SimPage[] {
+    return this.machines.flatMap(({ pages }) => pages)
+  }
+
+  secretOf(tab: BrowserTab): string {
+    return this.#secrets.get(tab) ?? this.first
+  }
+
+  /** The secrets of the lists that some browser stores. */
+  get created(): readonly string[] {
+    return [...this.parents.keys()].filter((secret) => this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)))
+  }
+
+  newMachine(): SimMachine {
+    const machine = new SimMachine(this.simulation, this.machines.length, { rate: 1, rounding: 0, wallOffset: 0 })
+    this.machines.push(machine)
+    return machine
+  }
+
+  pass(ms: number, isDone?: () => boolean): Promise<void> {
+    this.simulation.after(0, () => this.simulation.answered())
+    return this.simulation.run(this.simulation.now + ms, isDone)
+  }
+
+  /** Creates the list on a new machine, and returns a tab that has it open. */
+  async createList(isOlder = false): Promise<BrowserTab> {
+    const machine = this.newMachine()
+    const page = new SimPage(this, machine, machine.newTab(null))
+    const options = { ...page.options, room: keysOf(this.first).room }
+    void storeFirstNode(options, { cluster: FIRST }, (identity) => createListNode(options.disk, identity, 'Shopping', 'first'))
+    await this.pass(1_000)
+    page.crash()
+    page.seat.isOlder = isOlder
+    return this.open(machine, this.first, page.seat)
+  }
+
+  /** Opens a link in a tab, after closing the tab's page. */
+  open(machine: SimMachine, secret: string, tab: BrowserTab = machine.newTab(null)): BrowserTab {
+    tab.page?.leave()
+    if (this.secretOf(tab) !== secret) tab.remembered = null
+    this.#secrets.set(tab, secret)
+    const page = (tab.page = new SimPage(this, machine, tab))
+    const options = this.#optionsOf(page, secret)
+    const link = { secret, createSecret: () => this.#newSecret(secret), isKept: () => false }
+    const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
+    page.load(
+      (changed) => options.registry.putList(record).then(() => ListClient.open(options, changed, {}, link)),
+      (client) => (page.client = client),
+    )
+    return tab
+  }
+
+  add({ page }: BrowserTab, text: string): void {
+    this.simulation.answered()
+    void page?.client?.submit(packCommand({ type: 'add', after: null, text })).then(({ ok }) => ok && this.durable.add(text))
+  }
+
+  /** Cuts the machine off from all others. Returns a function that reconnects it. */
+  isolate({ index }: SimMachine): () => void {
+    const barrier: Barrier = (from, to) => (from.machine === index) !== (to.machine === index)
+    this.#barriers.add(barrier)
+    for (const network of this.#networks.values()) network.block(barrier)
+    return () => {
+      this.#barriers.delete(barrier)
+      for (const network of this.#networks.values()) network.free(barrier)
+    }
+  }
+
+  landed(place: string, _number: number, record: Uint8Array): void {
+    this.#checkForSecrets(record, `the journal of ${place}`)
+  }
+
+  commandStored(_session: string, _seq: number, bytes: Uint8Array): void {
+    const read = unpackCommand(bytes)
+    const { text } = (read.ok ? read.value : {}) as { readonly text?: string }
+    if (text !== undefined) this.durable.add(text)
+  }
+
+  changed(page: SimPage): void {
+    if (clientOf(page.seat)?.link.isReplaced === true && !this.#machinesAtReplacement.has(page))
+      this.#machinesAtReplacement.set(page, this.machines.length)
+  }
+
+  stopped(page: SimPage, node: string): void {
+    this.simulation.after(1, () => {
+      const phase = page.client?.phase
+      if (phase?.at === 'stopped') this.simulation.fail('no page stops', `${page.name} stopped ${node}: ${JSON.stringify(phase.why)}`)
+    })
+  }
+
+  retired(): void {}
+  settled(): void {}
+  died(): void {}
+  crashAtSave(): void {}
+
+  #newSecret(parent: string | null): string {
+    const prng = this.simulation.prng(`secret ${this.parents.size}`)
+    const secret = createSecret(Uint8Array.from({ length: 16 }, () => prng.below(256)))
+    this.parents.set(secret, parent)
+    return secret
+  }
+
+  #networkOf(secret: string): Network {
+    const known = this.#networks.get(secret)
+    if (known !== undefined) return known
+    const network = new Network(
+      this.simulation,
+      () => this.profile.network,
+      (from, to, frame) => this.#sent(from, to, frame),
+    )
+    for (const barrier of this.#barriers) network.block(barrier)
+    this.#networks.set(secret, network)
+    return network
+  }
+
+  #sent(from: Station, to: Station, frame: Uint8Array): void {
+    this.#checkForSecrets(frame, `a frame of ${from.name}`)
+    const known = this.#machinesAtReplacement.get(from)
+    if (known !== undefined && (to.machine >= known || this.machines[to.machine]!.storage.journals.size === 0))
+      this.simulation.fail('a newcomer gets nothing from a member that knows of the replacement', `${from.name} sent to ${to.name}`)
+  }
+
+  #checkForSecrets(bytes: Uint8Array, where: string): void {
+    const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    for (const secret of this.parents.keys())
+      if (buffer.includes(secret) || buffer.includes(fromBase64url(secret)!)) this.simulation.fail('no secret is sent or logged', where)
+  }
+
+  /** Adapts the page's ports, which hold a single list, to several. */
+  #optionsOf({ options, storage, name }: SimPage, secret: string): SupervisorOptions {
+    const { registry, outbox, transport } = options
+    const setHello = transport.setHello.bind(transport)
+    transport.setHello = (hello, canWait) => {
+      this.#checkForSecrets(hello, `the HELLO of ${name}`)
+      setHello(hello, canWait)
+    }
+    registry.forgetList = async (room) => {
+      await registry.lists()
+      storage.lists.delete(room)
+      for (const record of storage.nodes.values()) if (record.room === room) storage.nodes.delete(record.node)
+      for (const session of storage.sessions.keys()) if (session.startsWith(room)) storage.sessions.delete(session)
+    }
+    return { ...options, room: keysOf(secret).room, outbox: byRoom(outbox) }
+  }
+}
+
+function byRoom(outbox: Outbox): Outbox {
+  return {
+    sessions: async (room) =>
+      (await outbox.sessions(room)).flatMap((one) => (one.session.startsWith(room) ? { ...one, session: one.session.slice(room.length) } : [])),
+    put: (room, session, seq, command) => outbox.put(room, room + session, seq, command),
+    settle: (room, session, settled) => outbox.settle(room, room + session, settled),
+    drop: (room, session) => outbox.drop(room, room + session),
+  }
+}
+
+export const clientOf = ({ page }: BrowserTab): ListClient | null => (page?.client instanceof ListClient ? page.client : null)
+
+/** The agreed items, sorted. */
+export function textsOf(tab: BrowserTab): readonly string[] {
+  const items = clientOf(tab)?.replica.agreed.view().items ?? []
+  return items.map(({ text }) => text).toSorted()
+}
+
+/** The secret to which the tab should go. */
+export function successorOf(tab: BrowserTab): string | null {
+  const state = clientOf(tab)?.link.state
+  return state?.is === 'replaced' ? state.successor : null
+}
