@@ -12,7 +12,7 @@ import { EMPTY_FRONT, linkTo, personOf, summaries, creationProblem } from './fro
 import { ListRecordWriter } from './list-metadata.ts'
 import type { ListState } from './list-state.ts'
 import type { Lists } from './list-api.ts'
-import type { Predecessor } from './replacement.ts'
+import type { PreviousList } from './replacement.ts'
 import { RenderScheduler, documentFrames } from './render-scheduler.ts'
 import { isPageAction, type PageAction } from './page-actions.ts'
 import { cleanFragment, isLink, isLinkAsName, readAddress, readLink } from '../../shared/wire/share-link-parser.ts'
@@ -186,7 +186,7 @@ export class Page {
   }
 
   /** `from`: the list that this one continues. */
-  async #navigateTo(link: ShareLink | null, from?: Predecessor): Promise<void> {
+  async #navigateTo(link: ShareLink | null, from?: PreviousList): Promise<void> {
     const navigation = ++this.#navigations
     const isOvertaken = (): boolean => navigation !== this.#navigations || this.#secret !== (link?.secret ?? null)
     this.#closeList()

@@ -6,11 +6,12 @@ import { readLink } from '../../shared/wire/share-link-parser.ts'
 import { read, write } from '../storage/web-storage.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Notice, Replacement, ReplacementAction, ServerCopy, View } from '../view.ts'
+import { linkTo } from './front-page.ts'
 import { inheritSettings, type ListAddress } from './inherit-settings.ts'
 import type { People } from './people.ts'
 
 /** A list that this browser continues under another link. */
-export interface Predecessor extends ListAddress {
+export interface PreviousList extends ListAddress {
   readonly members?: readonly KnownMember[] | undefined
   /** The user made the new link in this tab. */
   readonly isOwn?: boolean
@@ -58,7 +59,7 @@ export class ReplacementState {
   }
 
   /** Call when the page goes to `next`, and pass the result to that list's `inherit`. */
-  handOver(): Predecessor {
+  handOver(): PreviousList {
     const { room, secret } = this.#open
     const isOwn = this.#ownSecret !== null || this.#hasAsked
     write('sessionStorage', ASKED + room, null)
@@ -66,7 +67,7 @@ export class ReplacementState {
   }
 
   /** Takes over the settings and the names of people. Returns true if a setting or draft was moved. */
-  inherit(from: Predecessor): boolean {
+  inherit(from: PreviousList): boolean {
     this.#isNew ||= from.isOwn === true
     this.#people.inherit(from.members ?? [])
     return inheritSettings(from, this.#open)
@@ -119,9 +120,13 @@ export class ReplacementState {
     return read('sessionStorage', ASKED + this.#open.room) !== null
   }
 
+  get #isGuest(): boolean {
+    return !connectedTabsOf(this.#open.client).own.votes
+  }
+
   #obstacle(onServer: ServerCopy | null): Replacement['obstacle'] {
     const { client } = this.#open
-    if (!connectedTabsOf(client).own.votes) return 'guest'
+    if (this.#isGuest) return 'guest'
     if (client.link.isReplaced) return null
     if (!client.status.majority) return 'noMajority'
     // A keeper that misses the final entry would go on serving the old link.
@@ -132,6 +137,8 @@ export class ReplacementState {
     const pasted = readLink(text, location)
     if ('problem' in pasted) this.#problem = pasted.problem
     else if (pasted.link.secret === this.#open.secret) this.#problem = 'old-link'
+    // A guest's copy and pending edits exist only in this tab, so it stays open.
+    else if (this.#isGuest) window.open(linkTo(pasted.link.secret), '_blank', 'noopener')
     else location.replace(`#${pasted.link.secret}`)
   }
 

@@ -33,7 +33,7 @@
   {onclose}
 >
   {#if hasCopy}
-    <p>{TEXTS.pasteHelp}</p>
+    {#if obstacle !== 'guest'}<p>{TEXTS.pasteHelp}</p>{/if}
     <p class="own">{obstacle === 'guest' ? TEXTS.guest : TEXTS.ownHelp}</p>
     <div class="acts">
       <button type="button" class="button line" onclick={onsave}>{GENERAL.saveACopy}…</button>
