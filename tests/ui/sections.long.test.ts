@@ -173,7 +173,7 @@ describe('sections', { timeout: 30_000 }, () => {
     )
     await row(page, 'dairy.0').waitFor()
     await row(page, 'Fruit').evaluate((one) => one.scrollIntoView({ block: 'center' }))
-    const to = await pointIn(row(page, 'Fruit'), 0.4)
+    const to = await pointIn(row(page, 'Bananas'), 0.4)
     await dragTo(page, 'Dairy', to)
     await page.mouse.up()
     await rows(page).toContain('Greek Fruit')
