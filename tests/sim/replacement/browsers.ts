@@ -195,7 +195,9 @@ export class LinkBrowsers implements PageOwner {
 function byRoom(outbox: Outbox): Outbox {
   return {
     sessions: async (room) =>
-      (await outbox.sessions(room)).flatMap((one) => (one.session.startsWith(room) ? { ...one, session: one.session.slice(room.length) } : [])),
+      (await outbox.sessions(room)).flatMap((one) =>
+        one.session.startsWith(room) ? { ...one, session: one.session.slice(room.length) } : [],
+      ),
     put: (room, session, seq, command) => outbox.put(room, room + session, seq, command),
     settle: (room, session, settled) => outbox.settle(room, room + session, settled),
     drop: (room, session) => outbox.drop(room, room + session),

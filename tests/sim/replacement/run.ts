@@ -25,7 +25,7 @@ export async function runReplacementSeed(seed: number): Promise<ReplacementResul
   const members = [...browsers.machines]
   const authors = new Map<string, SimMachine>()
   const prng = simulation.prng('people')
-  for (const end = simulation.now + FAULT_PHASE_MS; simulation.now < end && simulation.violation === null; ) {
+  for (const end = simulation.now + FAULT_PHASE_MS; simulation.now < end && simulation.violation === null;) {
     act(browsers, prng, prng.pick(members), authors)
     await browsers.pass(prng.between(5, 600))
   }
@@ -57,7 +57,8 @@ function act(browsers: LinkBrowsers, prng: Prng, machine: SimMachine, authors: M
     authors.set(text, machine)
     if (client?.link.isReplaced === false) browsers.add(tab, text)
   } else if (kind < 66) {
-    for (const { seat } of prng.chance(0.3) ? browsers.pages : [tab.page]) if (seat.page!.machine < MEMBERS) void clientOf(seat)?.link.replace()
+    for (const { seat } of prng.chance(0.3) ? browsers.pages : [tab.page])
+      if (seat.page!.machine < MEMBERS) void clientOf(seat)?.link.replace()
     const { page } = tab
     if (prng.chance(0.6)) simulation.after(prng.between(0, 900), () => page.crash())
   } else if (kind < 71) tab.page.crash()
@@ -86,7 +87,8 @@ function problemOf(browsers: LinkBrowsers, machine: SimMachine, authors: Readonl
     const client = clientOf(tab)
     if (client === null) return `${tab.name} is closed`
     const { link, phase, replica, status } = client
-    if (link.state.is !== 'current') return `${tab.name} is ${link.state.is}, ${phase.at}, at ${replica.lastApplied}, led by ${status.leader}`
+    if (link.state.is !== 'current')
+      return `${tab.name} is ${link.state.is}, ${phase.at}, at ${replica.lastApplied}, led by ${status.leader}`
     if (client.proposals.count > 0) return `${tab.name} has pending commands`
     if (new Set(textsOf(tab)).size < textsOf(tab).length) return `${tab.name} has an item twice`
   }
