@@ -19,7 +19,7 @@ export type LinkState =
   /** `successor`: the new secret, if this browser has the list under it. */
   | { readonly is: 'replaced'; readonly successor: string | null }
 
-/** The new secret, or why there is none. `lost`: someone else replaced the link first. */
+/** The new secret, or why there is none. `storage`: a write failed, or this tab has no copy. `lost`: someone else was first. */
 export type NewLink = Result<string, 'guest' | 'storage' | 'lost'>
 
 /** What a page adds to a list client, so that it can replace the link. A keeper needs none of it. */
@@ -94,6 +94,7 @@ export class LinkReplacement {
     const link = this.#link
     if (link === null) return { ok: false, error: 'guest' }
     if (this.state.is === 'replaced') return { ok: false, error: 'lost' }
+    if (this.#client.replica.lastApplied === 0) return { ok: false, error: 'storage' }
     try {
       this.#newSecret = await this.#exclusively(async () => {
         const stored = factIn(await registry.nodes(room), 'new secret') ?? this.#newSecret

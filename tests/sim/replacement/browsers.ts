@@ -12,7 +12,7 @@ import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
 import type { Outbox } from '../../../shared/supervisor/ports.ts'
 import { packCommand, unpackCommand } from '../../../shared/wire/commands.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
-import { createSecret, fromBase64url } from '../../../shared/wire/share-link.ts'
+import { createSecret } from '../../../shared/wire/share-link.ts'
 import { FIRST } from '../recovery/browsers.ts'
 import { profileOf } from '../recovery/run.ts'
 
@@ -171,7 +171,8 @@ export class LinkBrowsers implements PageOwner {
   #checkForSecrets(bytes: Uint8Array, where: string): void {
     const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
     for (const secret of this.parents.keys())
-      if (buffer.includes(secret) || buffer.includes(fromBase64url(secret)!)) this.simulation.fail('no secret is sent or logged', where)
+      if (buffer.includes(secret) || buffer.includes(Buffer.from(secret, 'base64url')))
+        this.simulation.fail('no secret is sent or logged', where)
   }
 
   /** Adapts the page's ports, which hold a single list, to several. */
