@@ -50,9 +50,3 @@ export async function storedSuccessor(registry: Registry, room: string): Promise
   const lists = chain.length > 1 ? await registry.lists() : []
   return chain.slice(0, -1).flatMap((one) => lists.find((list) => list.room === one)?.secret ?? [])[0] ?? null
 }
-
-/** Those of `rooms` whose link this browser knows to be replaced. */
-export async function replacedRooms(registry: Registry, rooms: readonly string[]): Promise<ReadonlySet<string>> {
-  const records = await Promise.all(rooms.map((room) => registry.nodes(room)))
-  return new Set(rooms.filter((_, at) => factIn(records[at]!, 'replaced') !== null))
-}

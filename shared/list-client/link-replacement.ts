@@ -14,7 +14,7 @@ import { PredecessorMerger, type MergedList, type MergingClient } from './predec
 import type { ReplacedLink } from './replaced-link.ts'
 import { copySession, predecessorsAfter, storeSuccessor } from './successor.ts'
 
-export type LinkState =
+export type LinkStatus =
   | { readonly is: 'current' | 'replacing' }
   /** `successor`: the new secret, if this browser has the list under it. */
   | { readonly is: 'replaced'; readonly successor: string | null }
@@ -73,7 +73,7 @@ export class LinkReplacement {
     this.#merger = new PredecessorMerger(options, client)
   }
 
-  get state(): LinkState {
+  get state(): LinkStatus {
     if (this.#successor === null && this.#newSecret !== null && !this.#hasLost(this.#newSecret)) return { is: 'replacing' }
     return this.isReplaced ? { is: 'replaced', successor: this.#successor } : { is: 'current' }
   }
