@@ -1,12 +1,17 @@
 /** Replacing a list's link, with real browsers and a server that keeps lists. */
 import { afterAll, expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
+import { startChromium } from '../support/browser.ts'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { serveKeeper } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-const environment = new TestEnvironment(serveKeeper)
+/** A name under which the server is no secure context, so that its tabs are guests. */
+const INSECURE_HOST = 'flotilla.test'
+const environment = new TestEnvironment(serveKeeper, () =>
+  startChromium({ args: [`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`] }),
+)
 afterAll(() => environment.close())
 
 const TEXTS = en.replaceLink
@@ -186,4 +191,22 @@ test('of two users who replace the link at once, one gets the new link and the o
     await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
     const outcomes = await Promise.all(tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()))
     expect(outcomes.toSorted()).toEqual([`${TEXTS.tooLate} ${TEXTS.readOnly}`, TEXTS.isNew])
+  }))
+
+test('a guest cannot replace the link, and keeps its only copy open when it pastes the new one', () =>
+  environment.play(async (scenario) => {
+    const ann = await scenario.createList('ann', 'Ann', 'Potluck')
+    await ann.add('Bread')
+    const guest = await scenario.open('ben', 'guest', ann.link.replace(new URL(ann.link).hostname, INSECURE_HOST))
+    await scenario.agree()
+    await openConfirmation(guest)
+    await guest.page.getByText(TEXTS.guest).waitFor()
+    expect(await button(guest, TEXTS.action).isDisabled()).toBe(true)
+
+    const newLink = await replaceLink(ann)
+    await button(guest, TEXTS.options).click()
+    await guest.page.getByRole('textbox', { name: TEXTS.paste }).fill(newLink)
+    const [opened] = await Promise.all([guest.context.waitForEvent('page'), guest.page.keyboard.press('Enter')])
+    await scenario.adopt(opened, 'new guest').row('Bread').waitFor()
+    expect([await shownTexts(guest), await button(guest, TEXTS.own).count()]).toEqual([['Bread'], 0])
   }))
