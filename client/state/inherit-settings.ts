@@ -7,13 +7,18 @@ export interface ListAddress {
   readonly secret: string
 }
 
-/** Each tab must call this, because it has its own sessionStorage. Returns true if a setting or draft was moved. */
-export function inheritSettings(from: ListAddress, to: ListAddress): boolean {
+/**
+ * Each tab must call this, because it has its own sessionStorage. While other tabs may still be following, pass `drafts: 'own'`, or this
+ * tab could adopt their drafts as abandoned. Returns true if a setting or draft was moved.
+ */
+export function inheritSettings(from: ListAddress, to: ListAddress, drafts: 'own' | 'all'): boolean {
   const [oldKey, newKey] = [keyOf(`#${from.secret}`), keyOf(`#${to.secret}`)]
+  const ownDraft = read('sessionStorage', `flotilla-typed:${oldKey}`) ?? ''
   let hasMoved = false
   for (const kind of ['localStorage', 'sessionStorage'] as const) {
     for (const key of keysOf(kind, 'flotilla-')) {
       const parts = key.split(':')
+      if (drafts === 'own' && parts[0] === 'flotilla-left' && !ownDraft.includes(`"${parts[2]}"`)) continue
       const value = parts[1] === oldKey ? read(kind, key) : null
       if (value === null) continue
       write(kind, key, null)

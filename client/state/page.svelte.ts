@@ -203,7 +203,7 @@ export class Page {
       this.#renderScheduler.requestRender()
     })
     if (isOvertaken()) return list.open.leave()
-    if (from !== undefined) list.replacement.inherit(from)
+    if (from !== undefined) list.replacement.inherit(from, 'own')
     this.#list = list
     this.#recordWriter = new ListRecordWriter(this.#browser, () => list.record())
     this.#renderScheduler.render()

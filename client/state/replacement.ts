@@ -67,10 +67,10 @@ export class ReplacementState {
   }
 
   /** Takes over the settings and the names of people. Returns true if a setting or draft was moved. */
-  inherit(from: PreviousList): boolean {
+  inherit(from: PreviousList, drafts: 'own' | 'all'): boolean {
     this.#isNew ||= from.isOwn === true
     this.#people.inherit(from.members ?? [])
-    return inheritSettings(from, this.#open)
+    return inheritSettings(from, this.#open, drafts)
   }
 
   /** Handles the old copies that the list has taken over since the last call. Returns true if the page must read its settings again. */
@@ -78,7 +78,7 @@ export class ReplacementState {
     const { client, room } = this.#open
     let hasMoved = false
     for (const { record, edits } of client.link.inherited.slice(this.#inherited)) {
-      hasMoved = this.inherit(record) || hasMoved
+      hasMoved = this.inherit(record, 'all') || hasMoved
       // A browser that made the link already knows of it.
       if (edits === 0 && client.hadStored) continue
       this.#carried = (this.#carried ?? 0) + edits

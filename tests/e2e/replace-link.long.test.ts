@@ -190,7 +190,7 @@ test('of two users who replace the link at once, one gets the new link and the o
     for (const tab of tabs) await openConfirmation(tab)
     await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
     const outcomes = await Promise.all(tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()))
-    expect(outcomes.toSorted()).toEqual([`${TEXTS.tooLate} ${TEXTS.readOnly}`, TEXTS.isNew])
+    expect(new Set(outcomes)).toEqual(new Set([`${TEXTS.tooLate} ${TEXTS.readOnly}`, TEXTS.isNew]))
   }))
 
 test('a guest cannot replace the link, and keeps its only copy open when it pastes the new one', () =>

@@ -33,13 +33,20 @@ test('folded sections and drafts move to the new link once, and those of other l
   localStorage.setItem(`flotilla-folded:${otherKey}`, '["b.1"]')
   localStorage.setItem(`flotilla-left:${oldKey}:tab`, 'draft')
   sessionStorage.setItem(`flotilla-typed:${oldKey}`, 'draft')
-  expect([inheritSettings(OLD, NEW), inheritSettings(OLD, NEW)]).toEqual([true, false])
+  expect([inheritSettings(OLD, NEW, 'all'), inheritSettings(OLD, NEW, 'all')]).toEqual([true, false])
   expect(Object.fromEntries(Object.entries(localStorage))).toEqual({
     [`flotilla-folded:${newKey}`]: '["a.1"]',
     [`flotilla-folded:${otherKey}`]: '["b.1"]',
     [`flotilla-left:${newKey}:tab`]: 'draft',
   })
   expect(Object.fromEntries(Object.entries(sessionStorage))).toEqual({ [`flotilla-typed:${newKey}`]: 'draft' })
+})
+
+test('a tab that follows to the new link leaves the drafts of other tabs for them', () => {
+  sessionStorage.setItem(`flotilla-typed:${oldKey}`, '{"by":"1.2.3"}')
+  for (const by of ['1.2.3', '4.5.6']) localStorage.setItem(`flotilla-left:${oldKey}:${by}`, 'draft')
+  inheritSettings(OLD, NEW, 'own')
+  expect(Object.keys(localStorage)).toEqual([`flotilla-left:${oldKey}:4.5.6`, `flotilla-left:${newKey}:1.2.3`])
 })
 
 test('refused texts of the old link are added to those of the new link', () => {
@@ -50,7 +57,7 @@ test('refused texts of the old link are added to those of the new link', () => {
     })
   refuse(OLD.room, 'Tent')
   refuse(NEW.room, 'Rope')
-  inheritSettings(OLD, NEW)
+  inheritSettings(OLD, NEW, 'all')
   expect([OLD, NEW].map(({ room }) => new Refusals(room).all.map(({ item }) => item.text))).toEqual([[], ['Rope', 'Tent']])
 })
 
