@@ -178,8 +178,10 @@ class Comparison {
   #compare(what: Exclude<keyof Setters, 'presence'>, old: Slot, now: Slot, isDifferent: boolean): void {
     const winner = this.#pickSlotWinner(what, old, now)
     if (winner === 'old') this.#set(what, old, now)
-    // An edit is merged with the current text, so the same edit may have different results in two clusters.
-    const isMerged = what === 'text' && changedBy(old, what) === changedBy(now, what)
+    // One command may have different results in two clusters: an edit is merged with the current text, and a heading is added as an item
+    // where an older build holds the level down.
+    const mayDiffer = what === 'text' || (what === 'done' && old.item.heading === true)
+    const isMerged = mayDiffer && changedBy(old, what) === changedBy(now, what)
     if ((winner !== 'conflict' && !isMerged) || !isDifferent) return
     const use: Command = what === 'place' ? { type: 'move', id: old.item.id, ...this.#placeOf(old) } : this.#commandFor(what, old)
     this.#conflict(what, [changedBy(old, what)], use)

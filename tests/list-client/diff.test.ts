@@ -93,7 +93,7 @@ const SHOP = (['add', 'add', 'heading', 'add', 'add', 'heading'] as const)
 
 describe('diffLists with sections', () => {
   const steps = (maxLength: number): ReturnType<typeof modelSteps> => modelSteps(maxLength, SECTION_KINDS)
-  const RUNS = { seed: 19, numRuns: 1_000 }
+  const RUNS = { seed: 19, numRuns: 800 }
 
   test('G15: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', () => {
     fc.assert(

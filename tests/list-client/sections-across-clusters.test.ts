@@ -203,8 +203,16 @@ test('G15: a pending addition under a heading that the old copy converted is hel
   const [ada, ben] = forked()
   ada.convert('milk', true)
   const bytes = packCommand({ type: 'add', after: END, text: 'cream', section: ada.id('milk') })
-  const isEarly = (): boolean => ben.copy.replica.isEarly({ session: 't0_chi', seq: 1, bytes })
+  const isEarly = (): boolean => ben.copy.replica.isEarly({ session: 't0_chi', seq: 1, bytes, since: 0 })
   expect(isEarly()).toBe(true)
   merge(ada, ben)
   expect(isEarly()).toBe(false)
+})
+
+test('G9, G16: a heading that the other cluster added as an item under the same id is a conflict', () => {
+  const [ada, ben] = forked('milk')
+  ada.add('#Dairy')
+  new User(ben.copy, 'ada').add('Dairy:')
+  merge(ada, ben)
+  expect(ben.copy.replica.conflicts.open.flatMap(({ use }) => use)).toContainEqual({ type: 'convert', id: ada.id('Dairy'), heading: true })
 })

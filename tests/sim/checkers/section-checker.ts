@@ -17,6 +17,9 @@ export class SectionChecker {
   readonly #unobserved = new Map<CommandId, Command>()
   /** The items for which a deletion or a conversion to an item was submitted. */
   readonly #removed = new Set<ItemId>()
+  /** A conversion to a heading can lose a conflict with a tick or a take (G9). */
+  readonly #converted = new Set<ItemId>()
+  readonly #tickedOrTaken = new Set<ItemId>()
   /** For each clear, the items that it covered wherever it was applied. */
   readonly #cleared = new Map<CommandId, readonly ItemId[]>()
   #commands = 0
@@ -29,6 +32,8 @@ export class SectionChecker {
   given(id: CommandId, command: Command): void {
     this.#unobserved.set(id, command)
     if (command.type === 'delete' || (command.type === 'convert' && !command.heading)) this.#removed.add(command.id)
+    if (command.type === 'convert') this.#converted.add(command.id)
+    if (command.type === 'check' || command.type === 'take') this.#tickedOrTaken.add(command.id)
   }
 
   /** Checks the list right after a member has applied a command. Returns the violation, if any. */
@@ -47,16 +52,24 @@ export class SectionChecker {
   problemIn(list: List, applied: readonly (readonly [CommandId, Command])[] = []): string | null {
     let section: Section = null
     for (const { id, heading } of list.view().items) {
-      if (heading) section = id
       const known = this.#sections.get(id) ?? new Set()
       this.#sections.set(id, known)
+      if (heading) {
+        // A heading that is converted to an item joins the section above.
+        known.add(section)
+        section = id
+      }
       if (heading || known.has(section)) continue
-      const wasRemoved = [...known].some((one) => one !== null && this.#removed.has(one))
+      const wasRemoved = [...known].some((one) => one !== null && this.#mayBeRemoved(one))
       const isExplained = [...applied, ...this.#unobserved].some(([by, command]) => places(by, command, id, section))
       if (!wasRemoved && !isExplained) return `${id} is under ${section}, but was put only under ${[...known].map(String).join(', ')}`
       known.add(section)
     }
     return null
+  }
+
+  #mayBeRemoved(heading: ItemId): boolean {
+    return this.#removed.has(heading) || (this.#converted.has(heading) && this.#tickedOrTaken.has(heading))
   }
 
   /** Describes the first item that one of the `required` commands cleared and that is suggested again. */

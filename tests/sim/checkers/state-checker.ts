@@ -33,7 +33,8 @@ export class StateChecker {
   /** Records a page's state hash. Call it after every step. */
   record(page: SimPage): void {
     const replica = replicaOf(page)
-    if (replica === null || replica.lastApplied === 0) return
+    // An older build stops at the entry that raises the level, without applying it.
+    if (replica === null || replica.lastApplied === 0 || replica.stop?.type === 'level') return
     const hashes: Hashes = this.#hashes.get(replica) ?? new Map()
     this.#hashes.set(replica, hashes)
     if (hashes.has(replica.lastApplied)) return

@@ -37,6 +37,7 @@ export class HistoryChecker {
     if (!result.ok) return
     const id = commandId(session, seq)
     this.#shown.set(id, command)
+    this.#values.applied(id, command)
     for (const by of replaced?.by ?? []) this.#note(by, id)
   }
 

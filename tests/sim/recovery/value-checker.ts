@@ -33,6 +33,7 @@ export class ValueChecker {
   readonly #writes = new Map<string, ValueWrite[]>()
   /** The items that were added as headings. */
   readonly #headings = new Set<ItemId>()
+  readonly #addedAsItems = new Set<ItemId>()
   /** The items for which a conversion was submitted. It drops or reinstates a take. */
   readonly #converted = new Set<ItemId>()
 
@@ -48,6 +49,11 @@ export class ValueChecker {
     this.#writes.set(place, [...before, { id, page, value: valueOf(id, command), over }])
   }
 
+  /** Beside an older build, a heading is added as an item that ends in a colon. */
+  applied(id: CommandId, command: Command): void {
+    if (command.type === 'add' && command.text.endsWith(':')) this.#addedAsItems.add(id)
+  }
+
   /**
    * Describes the first wrong value, or returns null. `isSure`: the command took effect, and the list must have it. `isListed`: a conflict
    * covers this item, or the name if null.
@@ -60,7 +66,8 @@ export class ValueChecker {
       const now = slot.deleted ? { presence: false } : { done: heading ? HEADING : done, presence: true, holder }
       for (const [what, value] of Object.entries(now)) {
         if (what === 'holder' && this.#converted.has(id)) continue
-        const before = what === 'done' && this.#headings.has(id) ? HEADING : INITIAL[what as keyof typeof INITIAL]
+        const wasHeading = this.#headings.has(id) && (heading === true || !this.#addedAsItems.has(id))
+        const before = what === 'done' && wasHeading ? HEADING : INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
       }
