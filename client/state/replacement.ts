@@ -6,7 +6,6 @@ import { readLink } from '../../shared/wire/share-link-parser.ts'
 import { read, write } from '../storage/web-storage.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Notice, Replacement, ReplacementAction, ServerCopy, View } from '../view.ts'
-import { linkTo } from './front-page.ts'
 import { inheritSettings, type ListAddress } from './inherit-settings.ts'
 import type { People } from './people.ts'
 
@@ -138,7 +137,7 @@ export class ReplacementState {
     if ('problem' in pasted) this.#problem = pasted.problem
     else if (pasted.link.secret === this.#open.secret) this.#problem = 'old-link'
     // A guest's copy and pending edits exist only in this tab, so it stays open.
-    else if (this.#isGuest) window.open(linkTo(pasted.link.secret), '_blank', 'noopener')
+    else if (this.#isGuest) window.open(`#${pasted.link.secret}`, '_blank', 'noopener')
     else location.replace(`#${pasted.link.secret}`)
   }
 
