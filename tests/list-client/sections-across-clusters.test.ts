@@ -145,7 +145,9 @@ describe.each(['old', 'new'])('G15: with the first edit in the %s copy and the s
     merge(ada, ben)
     const { agreed, conflicts } = ben.copy.replica
     expect(ben.lines).toBe(first === 'old' ? 'milk' : '#milk')
-    expect(conflicts.open.map((one) => applicable(one, agreed))).toEqual([[{ type: 'convert', id: ben.id('milk'), heading: first === 'old' }]])
+    expect(conflicts.open.map((one) => applicable(one, agreed))).toEqual([
+      [{ type: 'convert', id: ben.id('milk'), heading: first === 'old' }],
+    ])
   })
 })
 

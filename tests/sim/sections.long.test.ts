@@ -17,7 +17,12 @@ test('G15, G16: across lost quorums nothing is lost or duplicated, and no item c
 })
 
 test.each<[string, string, number, Patch]>([
-  ['a union places items only by their anchors', 'no item changes section', 18, inFile('diff')('needsMergedOrder(this.#diverged)', 'false')],
+  [
+    'a union places items only by their anchors',
+    'no item changes section',
+    18,
+    inFile('diff')('needsMergedOrder(this.#diverged)', 'false'),
+  ],
   ['a union drops a clear', 'cleared', 5, inFile('diff')('this.#compareClears()', '', 'result')],
 ])('the simulation finds a violation with the mutant in which %s', async (_, invariant, first, patch) => {
   const { broken } = await searchQuorumLossSeeds([patch], first, MUTANT_SEEDS, true, true)
