@@ -9,14 +9,14 @@ import { encodeOrder, idsOf } from '../list/union-order.ts'
 import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand } from '../list/union.ts'
 import { mergeOrders } from './order-merge.ts'
-import type { OrderChanges, Side } from './order-merge.ts'
+import type { OrderChanges, StateName } from './order-merge.ts'
 
 export interface Diverged {
   readonly old: List
   readonly now: List
   readonly oldLevel: number
   /** True if the other state is known not to have seen this command of `side`. */
-  readonly isOnlyIn: (side: Side, id: CommandId) => boolean
+  readonly isOnlyIn: (side: StateName, id: CommandId) => boolean
   /** True if the old state's setter wins over the new state's. */
   readonly isOldNewer: (there: CommandId, here: CommandId | null) => boolean
 }
@@ -44,7 +44,7 @@ export function diffOrders(states: Diverged, commands: readonly IdentifiedComman
 }
 
 function movesOf({ old, now, isOldNewer }: Diverged): Pick<OrderChanges, 'movedBy' | 'reinstated'> {
-  const movedBy = new Map<ItemId, Side>()
+  const movedBy = new Map<ItemId, StateName>()
   const reinstated = new Set<ItemId>()
   for (const slot of allSlots(old.order)) {
     const { id } = slot.item
@@ -58,7 +58,7 @@ function movesOf({ old, now, isOldNewer }: Diverged): Pick<OrderChanges, 'movedB
 }
 
 /** True if only this state may have added, moved, deleted, restored or converted some heading. */
-function isRestructured(states: Diverged, side: Side): boolean {
+function isRestructured(states: Diverged, side: StateName): boolean {
   const other = side === 'old' ? states.now : states.old
   return allSlots(states[side].order).some((slot) => {
     const isChanged = (what: keyof Setters): boolean => states.isOnlyIn(side, changedBy(slot, what))

@@ -5,7 +5,7 @@
 import type { ItemId } from '../list/commands.ts'
 import type { List } from '../list/list.ts'
 
-export type Side = 'old' | 'now'
+export type StateName = 'old' | 'now'
 
 /** What the comparison of the two states found. */
 export interface OrderChanges {
@@ -14,13 +14,13 @@ export interface OrderChanges {
   /** The items that the union adds to the new state, including deleted ones. */
   readonly added: ReadonlySet<ItemId>
   /** For each item of both states that was moved, the state whose move wins. */
-  readonly movedBy: ReadonlyMap<ItemId, Side>
+  readonly movedBy: ReadonlyMap<ItemId, StateName>
   /** The headings that only the old state has deleted and restored, or converted twice. Other sections may have passed them meanwhile. */
   readonly reinstated: ReadonlySet<ItemId>
   /** The state whose order applies to the items that neither has moved. */
-  readonly base: Side
+  readonly base: StateName
   /** The state that decides if both have an unmoved item under different headings, and both headings are in both states. */
-  readonly restructuredBy: Side
+  readonly restructuredBy: StateName
 }
 
 /** A heading, or null for the items above the first one. */
@@ -44,7 +44,7 @@ interface Position {
 class OrderMerge {
   readonly #changes: OrderChanges
   /** In the order of each state. */
-  readonly #positions: Readonly<Record<Side, ReadonlyMap<ItemId, Position>>>
+  readonly #positions: Readonly<Record<StateName, ReadonlyMap<ItemId, Position>>>
 
   constructor(old: List, now: List, changes: OrderChanges) {
     this.#changes = changes
@@ -63,7 +63,7 @@ class OrderMerge {
 
   #orderedHeadings(): readonly ItemId[] {
     const { headings, reinstated, movedBy } = this.#changes
-    const of = (side: Side): readonly ItemId[] =>
+    const of = (side: StateName): readonly ItemId[] =>
       [...this.#positions[side].keys()].filter((id) => headings.has(id) && this.#isHeading(side, id))
     const isFromOld = (id: ItemId): boolean =>
       this.#isHeading('old', id) && (!this.#isHeading('now', id) || (movedBy.get(id) ?? (reinstated.has(id) ? 'old' : 'now')) === 'old')
@@ -80,9 +80,9 @@ class OrderMerge {
   }
 
   /** The state that decides the section of an item that neither has moved: the one that changed a heading around it. */
-  #sideFor(old: Position, now: Position): Side {
+  #sideFor(old: Position, now: Position): StateName {
     const { headings, movedBy, restructuredBy } = this.#changes
-    const isNew = ({ section }: Position, other: Side): boolean =>
+    const isNew = ({ section }: Position, other: StateName): boolean =>
       section !== null && headings.has(section) && !this.#isHeading(other, section)
     if (isNew(old, 'now')) return isNew(now, 'old') && now.distance <= old.distance ? 'now' : 'old'
     if (isNew(now, 'old')) return 'now'
@@ -93,24 +93,24 @@ class OrderMerge {
   }
 
   /** The item's section in one state. If the other state has removed that heading, the section to which its items belong now. */
-  #sectionIn(side: Side, id: ItemId): Section {
+  #sectionIn(side: StateName, id: ItemId): Section {
     const { section } = this.#position(side, id)
     if (section === null || this.#changes.headings.has(section)) return section
     return this.#position(this.#placedBy(section) ?? opposite(side), section).mergedSection
   }
 
   /** The state that added or moved the item. Null if neither did. */
-  #placedBy(id: ItemId): Side | null {
+  #placedBy(id: ItemId): StateName | null {
     if (!this.#positions.old.has(id)) return 'now'
     return this.#positions.now.has(id) ? (this.#changes.movedBy.get(id) ?? null) : 'old'
   }
 
-  #isHeading(side: Side, id: ItemId): boolean {
+  #isHeading(side: StateName, id: ItemId): boolean {
     return this.#positions[side].get(id)?.isHeading === true
   }
 
   /** The state must have the item. */
-  #position(side: Side, id: ItemId): Position {
+  #position(side: StateName, id: ItemId): Position {
     return this.#positions[side].get(id)!
   }
 }
@@ -156,6 +156,6 @@ function mergeSequences(base: readonly ItemId[], other: readonly ItemId[], isFro
   return merged
 }
 
-function opposite(side: Side): Side {
+function opposite(side: StateName): StateName {
   return side === 'old' ? 'now' : 'old'
 }

@@ -10,7 +10,7 @@ import { isCount, isFields, isId } from './parse.ts'
 import { allSlots, startsSection } from './sections.ts'
 
 /** Consecutive slots of the compared order, or an item that the union adds. */
-export type Run = readonly [start: number, count: number] | ItemId
+type Run = readonly [start: number, count: number] | ItemId
 
 /** A large order is divided among the parts of a union, which then differ only in `runs`. */
 export interface UnionOrder {
