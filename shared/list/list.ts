@@ -371,7 +371,7 @@ export class List {
   #setDeleted(slot: Slot, deleted: boolean): void {
     slot.deleted = deleted
     if (slot.item.heading) this.#headings += deleted ? -1 : 1
-    else slot.lastSection = deleted && this.hasHeadings ? (headingOf(slot)?.item.id ?? null) : null
+    slot.lastSection = deleted && !slot.item.heading && this.hasHeadings ? (headingOf(slot)?.item.id ?? null) : null
     this.#size += deleted ? -1 : 1
     this.#view = null
     this.#tombstoneChanges += 1

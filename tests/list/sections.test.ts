@@ -144,3 +144,10 @@ test.each([{ headings: [9] }, { headings: [0] }, { cleared: [-1] }, { lastSectio
     expect(restore({ ...snapshot(list), ...fields })).toBe(null)
   },
 )
+
+test('a snapshot stays readable after a heading is deleted with a section and then restored', () => {
+  const shop = new SectionsFixture(SHOP)
+  shop.do('ben', { type: 'delete', id: shop.id('Fruit'), section: shop.id('Dairy') })
+  shop.do('ben', { type: 'restore', id: shop.id('Fruit') })
+  expect(restore(snapshot(shop.list))?.view()).toEqual(shop.list.view())
+})
