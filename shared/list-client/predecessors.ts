@@ -90,7 +90,7 @@ export class PredecessorMerger {
       const record = (await registry.nodes(old)).find((one) => one.node === node)
       if (record === undefined) return true
       const hasLog = !['conflicts', 'retired'].includes(stateOf(record))
-      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false }) })
+      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false, isFormer: true }) })
       return true
     } finally {
       this.#held.release(nodeLock(node))

@@ -52,7 +52,8 @@ export async function createClusterFromClones(
 ): Promise<boolean> {
   const hasUsableLog = nodesInState(['usable'], stored).some(({ lastIndex }) => lastIndex > 0)
   if (options.replication.levels.max < UNION_LEVEL || hasUsableLog) return false
-  for (const copy of nodesInState(['copied'], stored)) if (await createClusterFromNode(options, empty, copy).catch(() => false)) return true
+  for (const copy of nodesInState(['copied'], stored))
+    if (!copy.isFormer && (await createClusterFromNode(options, empty, copy).catch(() => false))) return true
   return false
 }
 

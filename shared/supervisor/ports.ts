@@ -74,6 +74,8 @@ export interface NodeRecord {
   readonly retired: boolean
   /** Retired because this profile was restored or cloned. Its log is merged into the current cluster, and then the journal is deleted. */
   readonly isCopied?: boolean | undefined
+  /** The node ran under an earlier link of the list. Its log is merged, but never starts a cluster, which would count as replaced. */
+  readonly isFormer?: true
   /** The node's cluster. Absent in records of older builds, where only the journal has it. */
   readonly cluster?: ClusterId | undefined
   /** How many clusters of this list this browser was in before. */

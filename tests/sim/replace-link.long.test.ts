@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { NewLink } from '../../shared/list-client/link-replacement.ts'
 import type { SimMachine } from '../../shared/sim/machine.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
+import { keysOf } from '../../shared/wire/keys.ts'
 import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
 
 type Three<T> = readonly [T, T, T]
@@ -129,4 +130,22 @@ test('G24: a device continues its copy with its pending edits under its own link
   all.open(on[2], secret, tabs[2])
   await all.pass(6_000)
   expect(textsOf(tabs[0])).toEqual(['milk', 'pending'])
+})
+
+test('G22: a device whose node is retired while it merges its old copy does not mark the new link as replaced', async () => {
+  const { all, tabs, on } = await threeDevices()
+  const secret = await replace(all, tabs[0])
+  all.open(on[0], secret, tabs[0])
+  await all.pass(3_000)
+  const hasMovedNode = (): boolean => [...on[1].storage.nodes.values()].some((one) => one.room === keysOf(secret).room && one.isCopied)
+  all.open(on[1], secret, tabs[1])
+  await all.pass(10_000, hasMovedNode)
+  expect(hasMovedNode()).toBe(true)
+  tabs[1].page!.crash()
+  await all.pass(100)
+  const { nodes } = on[1].storage
+  for (const record of nodes.values()) if (!record.retired) nodes.set(record.node, { ...record, retired: true, isCopied: true })
+  all.open(on[1], secret, tabs[1])
+  await all.pass(10_000)
+  for (const tab of [tabs[0], tabs[1]]) expect([clientOf(tab)!.link.state, textsOf(tab)]).toEqual([{ is: 'current' }, ['milk']])
 })
