@@ -15,7 +15,7 @@ export function headingOf(slot: Slot | null): Slot | null {
 }
 
 /** The last slot of the section that contains `slot`. Null stands for the start of the list, as argument and as result. */
-export function endOfSection(order: OrderReader, slot: Slot | null): Slot | null {
+function endOfSection(order: OrderReader, slot: Slot | null): Slot | null {
   let last = slot
   for (let next = slot === null ? order.first : slot.next; next !== null && !startsSection(next); next = next.next) last = next
   return last

@@ -131,6 +131,9 @@ export class FakeList {
       case 'fresh-copy':
       case 'reload':
       case 'sign-in':
+      case 'replace-link':
+      case 'own-link':
+      case 'open-new-link':
       case 'call-me':
     }
   }
