@@ -6,7 +6,7 @@ import { atClock, Recorder, shifted } from '../../../shared/host/trace-recorder.
 import { commandLabel } from '../../../shared/list-client/command-labels.ts'
 import { LEVELS } from '../../../shared/limits.ts'
 import { END, type Command } from '../../../shared/list/commands.ts'
-import type { RaftNode } from '../../../shared/raft/node.ts'
+import type { RaftNode, Settings } from '../../../shared/raft/node.ts'
 import type { Entry, Member, Configuration } from '../../../shared/raft/types.ts'
 import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
 import { nodeViewOf } from '../../../shared/trace/node-view.ts'
@@ -22,6 +22,14 @@ import { SETTINGS } from '../../../shared/host/settings.ts'
 import { ORDINARY, type Profile } from '../../../shared/sim/parameters.ts'
 import { FIRST_NAME } from '../../../shared/sim/client-history.ts'
 
+/** How a scenario's cluster differs from the usual one. */
+export interface ClusterSetup {
+  /** Overrides the settings that the rules give, such as `appendBytes` or `logTail`. */
+  readonly settings?: Partial<Settings>
+  /** A node takes a snapshot after this many bytes of log, or as many as its last snapshot had if that is more. */
+  readonly snapshotAfter?: number
+}
+
 /** All inputs of a practice run. */
 export interface Practice {
   readonly seed: number
@@ -30,6 +38,7 @@ export interface Practice {
   readonly rules: 'paper' | 'ours'
   /** If set, the first node is this keeper, and the others are phones. */
   readonly keeper?: Participant
+  readonly setup?: ClusterSetup
   /** The user's actions, in time order. */
   readonly deeds: readonly { readonly at: Millis; readonly deed: UserAction }[]
 }
@@ -88,7 +97,7 @@ export class PracticeSimulation {
   #faults: readonly Fault[] = []
 
   private constructor(practice: Practice) {
-    const { seed, nodes, rules, deeds: actions, keeper } = practice
+    const { seed, nodes, deeds: actions, keeper } = practice
     this.practice = practice
     this.timeline = new RecordingTimeline({
       crew: [...(keeper ? [keeper] : []), ...PARTICIPANTS].slice(0, nodes),
@@ -96,7 +105,7 @@ export class PracticeSimulation {
       events: [],
     })
     this.#simulation = new Simulation({ seed, budget: STEPS_MAX, trace: null })
-    this.#cluster = new Cluster(this.#simulation, profileOf(rules), (transition, page, now) => {
+    this.#cluster = new Cluster(this.#simulation, profileOf(practice), (transition, page, now) => {
       const clock = page.clock.now()
       this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
@@ -266,10 +275,10 @@ export class PracticeSimulation {
 // The network, disks and timing of a practice.
 
 /** A simulation profile with no random faults and a latency of about ten milliseconds. */
-function profileOf(rules: 'paper' | 'ours'): Profile {
+function profileOf({ rules, setup = {} }: Practice): Profile {
   const isPaper = rules === 'paper'
   return {
-    settings: isPaper ? { ...SETTINGS, checkQuorum: Infinity, preVote: false, followerCommit: false } : SETTINGS,
+    settings: { ...SETTINGS, ...(isPaper && { checkQuorum: Infinity, preVote: false, followerCommit: false }), ...setup.settings },
     network: {
       delayMin: 7,
       delayMax: 10,
@@ -296,6 +305,7 @@ function profileOf(rules: 'paper' | 'ours'): Profile {
     faultEvery: Infinity,
     commandEvery: Infinity,
     ...ORDINARY,
+    snapshotAfter: setup.snapshotAfter ?? ORDINARY.snapshotAfter,
   }
 }
 
