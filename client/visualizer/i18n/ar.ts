@@ -1,6 +1,11 @@
 /** The texts of the viewer in Arabic. Nouns of action stand where a verb would have to give a node a gender. */
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
+import { figure8 } from './figure-8/ar.ts'
+import { logRepair } from './log-repair/ar.ts'
+import { membership } from './membership/ar.ts'
+import { questions } from './questions/ar.ts'
+import { snapshot } from './snapshot/ar.ts'
 
 const list = (words: readonly string[]): string => words.join(' و')
 
@@ -126,7 +131,16 @@ const says: NarrationTexts = {
     'split-vote': 'أصوات منقسمة',
     'cut-in-two': 'انقسام الشبكة',
     'kept-list': 'على خادم',
+    'log-repair': 'إصلاح السجل',
+    'figure-8': 'الشكل 8',
+    membership: 'تغيير الأعضاء',
+    snapshot: 'اللقطة',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       'كل قارب تبويب لديه نسخة من القائمة نفسها. تختار القوارب قائدًا كي يتفق الجميع على كل تعديل وبترتيب واحد. في البداية الجميع أتباع.',

@@ -1,6 +1,11 @@
 /** The texts of the viewer in German. */
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
+import { figure8 } from './figure-8/de.ts'
+import { logRepair } from './log-repair/de.ts'
+import { membership } from './membership/de.ts'
+import { questions } from './questions/de.ts'
+import { snapshot } from './snapshot/de.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} und ${words.at(-1)}`
@@ -135,7 +140,16 @@ const says: NarrationTexts = {
     'split-vote': 'Geteilte Stimmen',
     'cut-in-two': 'Netzpartition',
     'kept-list': 'Auf einem Server',
+    'log-repair': 'Log-Reparatur',
+    'figure-8': 'Abbildung 8',
+    membership: 'Mitgliedschaft',
+    snapshot: 'Snapshot',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       'Jedes Boot ist ein Tab mit einer Kopie derselben Liste. Sie wählen einen Leader, damit für alle jede Änderung gilt, in einer Reihenfolge. Am Anfang sind alle Follower.',

@@ -1,6 +1,11 @@
 /** The texts of the viewer in Spanish. A node is "it", whatever its name, so sentences avoid a gender. */
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
+import { figure8 } from './figure-8/es.ts'
+import { logRepair } from './log-repair/es.ts'
+import { membership } from './membership/es.ts'
+import { questions } from './questions/es.ts'
+import { snapshot } from './snapshot/es.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} y ${words.at(-1)}`
@@ -134,7 +139,16 @@ const says: NarrationTexts = {
     'split-vote': 'Voto dividido',
     'cut-in-two': 'Partición de red',
     'kept-list': 'En un servidor',
+    'log-repair': 'Reparación del registro',
+    'figure-8': 'Figura 8',
+    membership: 'Cambio de miembros',
+    snapshot: 'Instantánea',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       'Cada barco es una pestaña con una copia de la misma lista. Eligen un líder para acordar cada cambio, en un solo orden. Al principio todos son seguidores.',

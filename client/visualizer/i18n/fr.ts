@@ -1,6 +1,11 @@
 /** The texts of the viewer in French. */
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
+import { figure8 } from './figure-8/fr.ts'
+import { logRepair } from './log-repair/fr.ts'
+import { membership } from './membership/fr.ts'
+import { questions } from './questions/fr.ts'
+import { snapshot } from './snapshot/fr.ts'
 
 const list = (words: readonly string[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} et ${words.at(-1)}`
@@ -136,7 +141,16 @@ const says: NarrationTexts = {
     'split-vote': 'Votes partagés',
     'cut-in-two': 'Partition réseau',
     'kept-list': 'Sur un serveur',
+    'log-repair': 'Réparation du journal',
+    'figure-8': 'Figure 8',
+    membership: 'Changement de membres',
+    snapshot: 'Instantané',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       'Chaque bateau est un onglet avec une copie de la même liste. Ils choisissent un leader, pour s’accorder sur chaque modification, dans un seul ordre. Au début, tous sont suiveurs.',

@@ -1,6 +1,11 @@
 /** The texts of the viewer in Japanese. */
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
+import { figure8 } from './figure-8/ja.ts'
+import { logRepair } from './log-repair/ja.ts'
+import { membership } from './membership/ja.ts'
+import { questions } from './questions/ja.ts'
+import { snapshot } from './snapshot/ja.ts'
 
 const list = (words: readonly string[]): string => words.join('、')
 
@@ -126,7 +131,16 @@ const says: NarrationTexts = {
     'split-vote': '票が割れる',
     'cut-in-two': 'ネットワーク分断',
     'kept-list': 'サーバーにあるリスト',
+    'log-repair': 'ログの修復',
+    'figure-8': '図8',
+    membership: 'メンバー変更',
+    snapshot: 'スナップショット',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       '船はそれぞれ、同じリストのコピーを持つタブです。リーダーを選ぶのは、どの変更にも、同じ順序で全員が合意するためです。最初は全員がフォロワーです。',

@@ -3,6 +3,11 @@
  * quotes edits. The visualizer's other dictionaries have the same keys.
  */
 import type { Cell } from '../../../shared/trace/types.ts'
+import { figure8 } from '../i18n/figure-8/en.ts'
+import { logRepair } from '../i18n/log-repair/en.ts'
+import { membership } from '../i18n/membership/en.ts'
+import { questions } from '../i18n/questions/en.ts'
+import { snapshot } from '../i18n/snapshot/en.ts'
 
 /** Why a node asks for votes. */
 export type CampaignReason =
@@ -155,7 +160,16 @@ export const ENGLISH = {
     'split-vote': 'Split vote',
     'cut-in-two': 'Network partition',
     'kept-list': 'Kept on a server',
+    'log-repair': 'Log repair',
+    'figure-8': 'Figure 8',
+    membership: 'Membership',
+    snapshot: 'Snapshot',
   },
+  logRepair,
+  figure8,
+  membership,
+  snapshot,
+  questions,
   election: {
     purpose:
       'Each boat is a tab with a copy of one list. They elect a leader so that all apply the same edits in the same order. All start as followers.',

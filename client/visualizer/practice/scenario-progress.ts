@@ -4,7 +4,7 @@ import { RecordingTimeline } from '../playback/timeline.ts'
 import { ENGLISH, type NarrationTexts } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
 import { frameAfter } from '../playback/apply-event.ts'
-import type { StepButton, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
+import type { Inspected, Question, StepButton, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A scenario step that has been reached, and when. */
@@ -14,6 +14,8 @@ export interface ReachedStep {
   readonly nth: number
   readonly text: string
   readonly offers: readonly StepButton[]
+  readonly question: Question | null
+  readonly inspect: Inspected | null
   /** This is the scenario's last step. */
   readonly isLast: boolean
 }
@@ -61,7 +63,8 @@ export class ScenarioProgress {
     const step = this.#steps[nth]
     const context = this.#context()
     const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
-    this.#stages.push({ since: this.#frame.at, nth, text, offers, isLast: step?.until === undefined })
+    const [question, inspect] = [step?.question?.(context) ?? null, step?.inspect?.(context) ?? null]
+    this.#stages.push({ since: this.#frame.at, nth, text, offers, question, inspect, isLast: step?.until === undefined })
   }
 
   #context(): ScenarioContext {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../shared/raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
 import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
-import type { UserAction, DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
+import type { UserAction, DrawnNode, Edit, ClusterFrame, Flight, Participant } from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
 export interface ScenarioContext {
@@ -22,15 +22,32 @@ export interface StepButton {
   readonly deeds: readonly UserAction[]
 }
 
+/** Asks what happens next. The following step shows the outcome, so this step's text must not give it away. */
+export interface Question {
+  readonly text: string
+  /** Two or three short answers. */
+  readonly answers: readonly string[]
+  /** The index of the answer that comes true if the user does only what the steps ask for. */
+  readonly right: number
+}
+
+/** A node, or a message in flight, to show in the inspector. */
+export type Inspected = { readonly node: NodeId } | { readonly message: Flight }
+
+/** All functions but `until` are called once, when the step begins. */
 export interface ScenarioStep {
   readonly text: (context: ScenarioContext) => string
   readonly offers?: (context: ScenarioContext) => readonly StepButton[]
+  /** Not for the last step. Null if the question makes no sense in this run. */
+  readonly question?: (context: ScenarioContext) => Question | null
+  /** What the inspector opens with at this step. */
+  readonly inspect?: (context: ScenarioContext) => Inspected | null
   /** When this holds, the next step begins. The last step has none. A step whose condition already holds is skipped. */
   readonly until?: (context: ScenarioContext) => boolean
 }
 
 export interface Scenario {
-  readonly id: 'election' | 'one-edit' | 'leader-gone' | 'split-vote' | 'cut-in-two' | 'kept-list'
+  readonly id: keyof NarrationTexts['titles']
   readonly nodes: 4 | 5
   /** Makes one node a keeper. The others are then phones. */
   readonly keeper?: Participant

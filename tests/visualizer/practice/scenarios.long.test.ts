@@ -11,8 +11,8 @@ import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import type { ScenarioStart } from '../../../client/visualizer/practice/find-seed.ts'
 import { recordPractice, withActions } from '../../../client/visualizer/practice/simulation.ts'
 
-/** How many seeds are played per scenario. Split votes are rare, so finding them is slow. */
-const RUNS: Readonly<Record<Scenario['id'], number>> = {
+/** How many seeds are played per scenario. Split votes are rare, so finding them is slow. The default is the one seed that the page uses. */
+const RUNS: Partial<Record<Scenario['id'], number>> = {
   election: 25,
   'one-edit': 25,
   'leader-gone': 25,
@@ -45,7 +45,7 @@ const cases = SCENARIOS.flatMap((scenario) => (['paper', 'ours'] as const).map((
 test.each(cases)('the scenario %s reaches its last step under the %s rules when its buttons are pressed', async (id, rules, scenario) => {
   const texts = new Set<string>()
   let from = 1
-  for (let time = 0; time < (rules === 'paper' ? RUNS[id] : 3); time++) {
+  for (let time = 0; time < (rules === 'paper' ? (RUNS[id] ?? 1) : Math.min(3, RUNS[id] ?? 1)); time++) {
     const beginning = await findSeed(scenario, rules, from)
     if (scenario.isOnlyOnPaper === true && rules === 'ours') return expect(beginning).toBeNull()
     from = beginning!.practice.seed + 1

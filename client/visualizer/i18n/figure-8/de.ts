@@ -1,0 +1,4 @@
+/** The texts of the figure-8 scenario in German. */
+import type { figure8 as english } from './en.ts'
+
+export const figure8: typeof english = {}

@@ -1,0 +1,3 @@
+/** The texts of the figure-8 scenario in English. */
+
+export const figure8 = {}

@@ -1,0 +1,3 @@
+/** The texts of the log-repair scenario in English. */
+
+export const logRepair = {}

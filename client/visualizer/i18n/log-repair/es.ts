@@ -1,0 +1,4 @@
+/** The texts of the log-repair scenario in Spanish. */
+import type { logRepair as english } from './en.ts'
+
+export const logRepair: typeof english = {}

@@ -1,0 +1,4 @@
+/** The texts of the membership scenario in Arabic. */
+import type { membership as english } from './en.ts'
+
+export const membership: typeof english = {}

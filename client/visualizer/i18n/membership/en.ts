@@ -1,0 +1,3 @@
+/** The texts of the membership scenario in English. */
+
+export const membership = {}

@@ -1,0 +1,3 @@
+/** The scenarios’ questions in English. */
+
+export const questions = {}

@@ -1,0 +1,3 @@
+/** The texts of the snapshot scenario in English. */
+
+export const snapshot = {}
