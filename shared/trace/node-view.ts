@@ -66,7 +66,7 @@ function cellsFrom({ log }: RaftNode, first: Index, label: CommandLabeler): read
   return log.slice(first).map((entry) => cellOf(entry, label))
 }
 
-function cellOf({ term, body }: Entry, label: CommandLabeler): Cell {
+export function cellOf({ term, body }: Entry, label: CommandLabeler): Cell {
   if (body.type !== 'command') return { term, kind: body.type, edit: null, text: '' }
   const { header, bytes } = body.command
   return { term, kind: body.type, edit: `${header.session}.${header.seq}`, text: label(bytes) }

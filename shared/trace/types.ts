@@ -1,5 +1,5 @@
 /** Types for cluster recordings: events in time order, and the frame that they yield at any moment. */
-import type { Message } from '../raft/messages.ts'
+import type { Message, RefusalReason } from '../raft/messages.ts'
 import type { RaftNode } from '../raft/node.ts'
 import type { Body, Index, Millis, NodeId, Term } from '../raft/types.ts'
 
@@ -27,6 +27,60 @@ export interface NodeView {
   readonly log: { readonly first: Index; readonly cells: readonly Cell[] }
   readonly commitIndex: Index
   readonly voters: readonly NodeId[]
+  /** Only practice records this field and the next two. Tabs do not send them to each other. */
+  readonly lastApplied?: Index
+  /** The last index that the node's snapshot covers; 0 without a snapshot. */
+  readonly snapshotIndex?: Index
+  /** What a leader knows about each other member. Empty for other roles. */
+  readonly progress?: readonly FollowerProgress[]
+}
+
+export interface FollowerProgress {
+  readonly node: NodeId
+  readonly nextIndex: Index
+  readonly matchIndex: Index
+}
+
+/** A log entry in a message. */
+export interface SentEntry extends Cell {
+  readonly index: Index
+}
+
+/** The fields of a message, under the paper's names (Figures 2 and 13) where it has one. Each type of message has only its own. */
+export interface MessageFields {
+  readonly term: Term
+  readonly candidateId?: NodeId
+  readonly lastLogIndex?: Index
+  readonly lastLogTerm?: Term
+  /** Present only in a pre-vote and its reply. */
+  readonly preVote?: true
+  readonly voteGranted?: boolean
+  readonly leaderId?: NodeId
+  readonly prevLogIndex?: Index
+  readonly prevLogTerm?: Term
+  readonly entries?: readonly SentEntry[]
+  readonly leaderCommit?: Index
+  readonly success?: boolean
+  /** In a successful reply: how far the follower's log matches. */
+  readonly matchIndex?: Index
+  /** In a rejection: the follower's newest entry that could still match the leader's log. */
+  readonly hintIndex?: Index
+  readonly hintTerm?: Term
+  readonly lastIncludedIndex?: Index
+  readonly lastIncludedTerm?: Term
+  /** In bytes: where the chunk begins, or in a reply how much of the snapshot the follower has. */
+  readonly offset?: number
+  /** The size of the chunk in bytes. An empty chunk asks how much the follower has. */
+  readonly data?: number
+  readonly done?: boolean
+  /** Propose: a label for each command. */
+  readonly commands?: readonly { readonly text: string }[]
+  /** ProposeRefused. */
+  readonly reason?: RefusalReason
+  /** ReadIndexReply, unless it is a refusal. */
+  readonly readIndex?: Index
+  /** Farewell of a leader: the nodes that should campaign, in order. */
+  readonly successors?: readonly NodeId[]
 }
 
 /** A message, described in the same way by the sender and by the receiver. */
@@ -40,6 +94,8 @@ export interface MessageSummary {
   readonly entries: number
   /** For a reply: whether it is positive. */
   readonly yes: boolean | null
+  /** Only practice records the fields. Tabs do not send them to each other. */
+  readonly fields?: MessageFields
 }
 
 /** What the user can do to a cluster in the visualizer. */
