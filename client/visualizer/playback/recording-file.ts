@@ -71,6 +71,7 @@ const NODE_VIEW = v.strictObject({
   votes: nodes,
   deadline: v.nullable(time),
   log: v.strictObject({ first: count, cells: listOf(CELL, CELLS_MAX) }),
+  compacted: v.exactOptional(count),
   commitIndex: count,
   voters: nodes,
 })
@@ -84,6 +85,7 @@ const CHANGES = v.strictObject({
   votes: v.exactOptional(drawn.votes),
   deadline: v.exactOptional(drawn.deadline),
   log: v.exactOptional(drawn.log),
+  compacted: drawn.compacted,
   commitIndex: v.exactOptional(drawn.commitIndex),
   voters: v.exactOptional(drawn.voters),
 })

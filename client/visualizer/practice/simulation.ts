@@ -28,6 +28,8 @@ export interface ClusterSetup {
   readonly settings?: Partial<Settings>
   /** A node takes a snapshot after this many bytes of log, or as many as its last snapshot had if that is more. */
   readonly snapshotAfter?: number
+  /** The last participant is not a member, and has an empty log. Its tab is closed until an `open` action. */
+  readonly hasNewcomer?: boolean
 }
 
 /** All inputs of a practice run. */
@@ -107,7 +109,8 @@ export class PracticeSimulation {
     this.#simulation = new Simulation({ seed, budget: STEPS_MAX, trace: null })
     this.#cluster = new Cluster(this.#simulation, profileOf(practice), (transition, page, now) => {
       const clock = page.clock.now()
-      this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
+      const events = this.#recorder.handleTransition(transition, clock)
+      this.#record('after' in transition ? withCompaction(events, transition.after) : events, now - clock - OPENING_MS)
     })
     this.#openAll(this.timeline.crew)
     for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
@@ -129,7 +132,7 @@ export class PracticeSimulation {
   get nodeViews(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
     const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
-    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(nodeViewOf(node, commandLabel), by(page)))
+    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock({ ...nodeViewOf(node, commandLabel), ...compactionOf(node) }, by(page)))
     return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, view(page, node)] as const)))
   }
 
@@ -148,17 +151,20 @@ export class PracticeSimulation {
   /** Starts from an existing cluster: journals with a common configuration, and tabs that remember their nodes. */
   #openAll(participants: readonly Participant[]): void {
     const machines = participants.map(() => this.#cluster.newMachine())
-    const members = participants.map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
-    const { keeper } = this.practice
+    const { keeper, setup } = this.practice
+    const members = participants
+      .slice(0, setup?.hasNewcomer === true ? -1 : undefined)
+      .map(({ node }, k): Member => ({ node, machine: machines[k]!.id, levels: LEVELS, votes: true }))
     if (keeper !== undefined) for (const [k, { node }] of participants.entries()) machines[k]!.isKeeper = node === keeper.node
     const voters = keeper === undefined ? members.length : VOTING_PHONES + 1
     const entries = bootstrapEntries({ voters: members.slice(0, voters), learners: members.slice(voters) })
     for (const [k, { node }] of participants.entries()) {
       const machine = machines[k]!
       this.#machines.set(node, machine)
-      this.#store(machine, node, entries, k === 0)
+      const isMember = k < members.length
+      this.#store(machine, node, isMember ? entries : [], k === 0)
       const tab = machine.newTab(node)
-      this.#simulation.at(0, () => this.#cluster.open(machine, tab))
+      if (isMember) this.#simulation.at(0, () => this.#cluster.open(machine, tab))
     }
   }
 
@@ -270,6 +276,15 @@ export class PracticeSimulation {
     const machines = new Set(nodes.map((node) => this.#machines.get(node)?.index))
     return ({ machine }) => machines.has(machine)
   }
+}
+
+/** Adds `compacted` to the events that report the node's log. */
+function withCompaction(events: readonly Event[], node: RaftNode): readonly Event[] {
+  return events.map((event) => (event.is === 'turn' && event.now.log ? { ...event, now: { ...event.now, ...compactionOf(node) } } : event))
+}
+
+function compactionOf({ log }: RaftNode): Pick<NodeView, 'compacted'> {
+  return log.base.index > BOOTSTRAP_COUNT ? { compacted: log.base.index - BOOTSTRAP_COUNT } : {}
 }
 
 // The network, disks and timing of a practice.
