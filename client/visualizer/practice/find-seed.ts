@@ -1,8 +1,10 @@
 /** Searches for a seed with which a scenario unfolds as its texts describe. */
 import type { Millis } from '../../../shared/host/ports.ts'
+import type { ClusterFrame } from '../../../shared/trace/types.ts'
 import { isSettledCluster } from '../playback/queries.ts'
 import { stagesOf } from './scenario-progress.ts'
 import type { Scenario } from './scenario-steps.ts'
+import { scripted, type Cue, type Script } from './script.ts'
 import { PracticeSimulation, withActions } from './simulation.ts'
 import type { Practice } from './simulation.ts'
 
@@ -19,6 +21,10 @@ const CHECK_MS: Millis = 100
 const TIMEOUT_MS: Millis = 1_500
 /** Length of a trial run: the longest election timeout plus an election. */
 const TRIAL_MS: Millis = 450
+/** A seed is abandoned if a cue's condition does not hold within this time. */
+const CUE_TIMEOUT_MS: Millis = 3_000
+/** Actions take effect a microsecond after their time. This much later, they have. */
+const ACTED_MS: Millis = 0.002
 
 /**
  * Tries seeds starting at `from`. About one run in fifty has a split vote, so that search takes about a second. Returns null if the
@@ -26,16 +32,61 @@ const TRIAL_MS: Millis = 450
  */
 export async function findSeed(scenario: Scenario, rules: Practice['rules'], from = 1): Promise<ScenarioStart | null> {
   if (scenario.isOnlyOnPaper === true && rules !== 'paper') return null
-  for (let seed = from; seed < from + SEEDS_MAX; seed++) {
+  const { script } = scenario
+  const first = Math.max(from, script?.seed ?? 1)
+  for (let seed = first; seed < first + SEEDS_MAX; seed++) {
     const practice = practiceOf(scenario, rules, seed)
-    const at = await startTimeOf(scenario, practice)
-    if (at !== null) return { practice, at }
+    const start = await (script === undefined ? plainStart(scenario, practice) : scriptedStart(scenario, script, practice))
+    if (start !== null) return start
   }
   return null
 }
 
-export function practiceOf({ nodes, keeper }: Scenario, rules: Practice['rules'], seed: number): Practice {
-  return { seed, nodes, rules, deeds: [], ...(keeper && { keeper }) }
+export function practiceOf({ nodes, keeper, setup }: Scenario, rules: Practice['rules'], seed: number): Practice {
+  return { seed, nodes, rules, deeds: [], ...(keeper && { keeper }), ...(setup && { setup }) }
+}
+
+async function plainStart(scenario: Scenario, practice: Practice): Promise<ScenarioStart | null> {
+  const at = await startTimeOf(scenario, practice)
+  return at === null ? null : { practice, at }
+}
+
+/** Turns the cues into timed actions. Null if one of them does not fire in this run, or the outcome is not the intended one. */
+async function scriptedStart({ isLucky }: Scenario, { prelude, cues }: Script, practice: Practice): Promise<ScenarioStart | null> {
+  let simulation = await PracticeSimulation.begin(practice)
+  const settled = await firstFrame(simulation, 0, isSettledCluster)
+  if (settled === null) return null
+  let [now, from, begins] = [settled, settled.at, settled.at]
+  for (const [nth, cue] of [...prelude, ...cues].entries()) {
+    const frame = await frameOfCue(simulation, from, cue, settled)
+    if (frame === null) return null
+    const actions = (cue.actions?.(frame, settled) ?? []).map(scripted)
+    // The simulation has already run past this moment, so it starts again.
+    if (actions.length > 0) simulation = await PracticeSimulation.begin(withActions(simulation.practice, frame.at, actions))
+    now = frame
+    from = frame.at + ACTED_MS
+    if (nth < prelude.length) begins = from
+  }
+  return isLucky?.(now) === false ? null : { practice: simulation.practice, at: begins }
+}
+
+async function frameOfCue(simulation: PracticeSimulation, from: Millis, cue: Cue, settled: ClusterFrame): Promise<ClusterFrame | null> {
+  const frame = await firstFrame(simulation, from, (now) => cue.when(now, settled))
+  if (frame === null || cue.afterMs === undefined) return frame
+  await simulation.runTo(frame.at + cue.afterMs)
+  return simulation.timeline.frameAt(frame.at + cue.afterMs)
+}
+
+/** The first frame at or after `from` for which `holds` is true. Null if there is none in time. */
+async function firstFrame(simulation: PracticeSimulation, from: Millis, holds: (frame: ClusterFrame) => boolean): Promise<ClusterFrame | null> {
+  const { timeline } = simulation
+  for (let since = from; since < from + CUE_TIMEOUT_MS; since += CHECK_MS) {
+    await simulation.runTo(since + CHECK_MS)
+    const times = [since, ...timeline.events.flatMap(({ at }) => (at > since && at < since + CHECK_MS ? [at] : []))]
+    const found = times.find((at) => holds(timeline.frameAt(at)))
+    if (found !== undefined) return timeline.frameAt(found)
+  }
+  return null
 }
 
 /** The time at which the scenario starts in this run, or null if the run does not suit it. */

@@ -3,6 +3,8 @@ import type { NodeId } from '../../../shared/raft/types.ts'
 import { candidateIn, editsSince, leaderIn, nodeIn, sideOf } from '../playback/queries.ts'
 import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
+import type { Script } from './script.ts'
+import type { ClusterSetup } from './simulation.ts'
 import type { UserAction, DrawnNode, Edit, ClusterFrame, Flight, Participant } from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
@@ -53,12 +55,15 @@ export interface Scenario {
   readonly keeper?: Participant
   /** Whether the scenario starts without a leader, or once every node follows one. */
   readonly begins: 'with nobody' | 'with a leader'
+  readonly setup?: ClusterSetup
+  /** Actions that happen without the user. They start once every node follows a leader. */
+  readonly script?: Script
   readonly steps: readonly ScenarioStep[]
   /** Early filter for the seed search: whether the scenario can still happen, judged from the first frame. */
   readonly mayCome?: (beginning: ClusterFrame) => boolean
   /**
    * Whether a seed gave the intended outcome. If the scenario starts with a leader, this is checked some time after its first button is
-   * pressed.
+   * pressed. With a script, it is checked at the last cue.
    */
   readonly isLucky?: (end: ClusterFrame) => boolean
   /** The scenario needs the Raft paper's rules, because it hardly ever happens with pre-vote. */
