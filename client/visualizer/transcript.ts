@@ -50,7 +50,7 @@ export class RecordingTranscript {
     const told: Sentence[] = []
     const stops: PlaybackStop[] = []
     const sentences = [openingOf(this.#began, this.#name), ...this.#narrator.sentences]
-    const chapters = this.chapters.slice(1).map(({ since }, nth) => ({ at: snapToSentence(since, sentences), chapter: nth + 1 }))
+    const chapters = displayTimes(this.chapters.slice(1), sentences).map((at, nth) => ({ at, chapter: nth + 1 }))
     let chapter = 0
     const addStepsBefore = (end: Millis): void => {
       for (let next = chapters[0]; next !== undefined && next.at < end; next = chapters[0]) {
@@ -71,6 +71,12 @@ export class RecordingTranscript {
     // Later events affect which sentences are merged, so they are processed first and filtered out here.
     return { told: told.filter(({ at }) => at <= until), stops: stops.filter(({ at }) => at <= until) }
   }
+}
+
+/** When to show each step. A question must precede its outcome, and an inspected message must be in flight, so those are never delayed. */
+function displayTimes(steps: readonly ReachedStep[], told: readonly Sentence[]): readonly Millis[] {
+  const times = steps.map(({ since, question, inspect }) => (question === null && inspect === null ? snapToSentence(since, told) : since))
+  return times.map((_, nth) => Math.min(...times.slice(nth)))
 }
 
 /** When to show a step that begins at `at`: together with a sentence that closely follows, if there is one. */

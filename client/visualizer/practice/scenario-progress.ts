@@ -14,7 +14,10 @@ export interface ReachedStep {
   readonly nth: number
   readonly text: string
   readonly offers: readonly StepButton[]
+  /** Null once the user has done something that no step offered, because the answer marked right may then be wrong. */
   readonly question: Question | null
+  /** The previous step's question, if this step shows its outcome. */
+  readonly outcomeOf: Question | null
   readonly inspect: Inspected | null
   /** This is the scenario's last step. */
   readonly isLast: boolean
@@ -27,6 +30,7 @@ export class ScenarioProgress {
   readonly #texts: NarrationTexts
   readonly #began: ClusterFrame
   readonly #stages: ReachedStep[] = []
+  readonly #events: Event[] = []
   #actions: readonly UserAction[] = []
   #frame: ClusterFrame
 
@@ -47,6 +51,7 @@ export class ScenarioProgress {
 
   /** Takes the next event. Events must arrive in time order. */
   handleEvent(event: Event): void {
+    this.#events.push(event)
     this.#frame = frameAfter(this.#frame, event)
     if (event.is === 'deed') this.#actions = [...this.#actions, event.deed]
     this.#advance()
@@ -63,12 +68,20 @@ export class ScenarioProgress {
     const step = this.#steps[nth]
     const context = this.#context()
     const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
-    const [question, inspect] = [step?.question?.(context) ?? null, step?.inspect?.(context) ?? null]
-    this.#stages.push({ since: this.#frame.at, nth, text, offers, question, inspect, isLast: step?.until === undefined })
+    const isAsOffered = this.#actions.every((action) => this.#wasOffered(action))
+    const question = isAsOffered ? (step?.question?.(context) ?? null) : null
+    const outcomeOf = isAsOffered ? (this.#stages.at(-1)?.question ?? null) : null
+    const inspect = step?.inspect?.(context) ?? null
+    this.#stages.push({ since: this.#frame.at, nth, text, offers, question, outcomeOf, inspect, isLast: step?.until === undefined })
+  }
+
+  #wasOffered(action: UserAction): boolean {
+    const offered = this.#stages.flatMap(({ offers }) => offers.flatMap(({ deeds }) => deeds))
+    return offered.some((one) => JSON.stringify(one) === JSON.stringify(action))
   }
 
   #context(): ScenarioContext {
-    return { now: this.#frame, began: this.#began, deeds: this.#actions, name: this.#name, says: this.#texts }
+    return { now: this.#frame, began: this.#began, deeds: this.#actions, events: this.#events, name: this.#name, says: this.#texts }
   }
 }
 

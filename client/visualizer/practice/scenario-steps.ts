@@ -5,7 +5,7 @@ import type { NarrationTexts } from '../playback/narration-en.ts'
 import type { NodeNames } from '../playback/node-names.ts'
 import type { Script } from './script.ts'
 import type { ClusterSetup } from './simulation.ts'
-import type { UserAction, DrawnNode, Edit, ClusterFrame, Flight, Participant } from '../../../shared/trace/types.ts'
+import type { UserAction, DrawnNode, Edit, Event, ClusterFrame, Flight, Participant } from '../../../shared/trace/types.ts'
 
 /** The input of a step's condition and text. */
 export interface ScenarioContext {
@@ -14,6 +14,8 @@ export interface ScenarioContext {
   readonly began: ClusterFrame
   /** The user's actions since the start. */
   readonly deeds: readonly UserAction[]
+  /** The events since the start. Look for messages here: `now.flights` is not kept up to date. */
+  readonly events: readonly Event[]
   readonly name: NodeNames
   readonly says: NarrationTexts
 }
