@@ -59,7 +59,7 @@ async function scriptedStart({ isLucky }: Scenario, { prelude, cues }: Script, p
   let [now, from, begins] = [settled, settled.at, settled.at]
   for (const [nth, cue] of [...prelude, ...cues].entries()) {
     const frame = await frameOfCue(simulation, from, cue, settled)
-    if (frame === null) return null
+    if (frame === null || cue.expects?.(frame, settled) === false) return null
     const actions = (cue.actions?.(frame, settled) ?? []).map(scripted)
     // The simulation has already run past this moment, so it starts again.
     if (actions.length > 0) simulation = await PracticeSimulation.begin(withActions(simulation.practice, frame.at, actions))

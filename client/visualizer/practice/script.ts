@@ -6,6 +6,8 @@ import type { ClusterFrame, UserAction } from '../../../shared/trace/types.ts'
 export interface Cue {
   /** Checked at the time of the previous cue, and then after every event. Frames include the messages in flight. */
   readonly when: (now: ClusterFrame, settled: ClusterFrame) => boolean
+  /** Whether the run is the intended one when the cue fires. If not, the search goes on to the next seed at once. */
+  readonly expects?: (now: ClusterFrame, settled: ClusterFrame) => boolean
   /** A delay between the condition and the actions. */
   readonly afterMs?: Millis
   readonly actions?: (now: ClusterFrame, settled: ClusterFrame) => readonly UserAction[]
