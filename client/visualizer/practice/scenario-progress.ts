@@ -5,6 +5,7 @@ import { ENGLISH, type NarrationTexts } from '../playback/narration-en.ts'
 import { namesOf, type NodeNames } from '../playback/node-names.ts'
 import { frameAfter } from '../playback/apply-event.ts'
 import type { Inspected, Question, StepButton, Scenario, ScenarioContext, ScenarioStep } from './scenario-steps.ts'
+import { hasUserActed } from './script.ts'
 import type { UserAction, Event, ClusterFrame, Recording } from '../../../shared/trace/types.ts'
 
 /** A scenario step that has been reached, and when. */
@@ -68,7 +69,7 @@ export class ScenarioProgress {
     const step = this.#steps[nth]
     const context = this.#context()
     const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
-    const isAsOffered = this.#actions.every((action) => this.#wasOffered(action))
+    const isAsOffered = !hasUserActed({ deeds: this.#actions.filter((action) => !this.#wasOffered(action)) })
     const question = isAsOffered ? (step?.question?.(context) ?? null) : null
     const outcomeOf = isAsOffered ? (this.#stages.at(-1)?.question ?? null) : null
     const inspect = step?.inspect?.(context) ?? null

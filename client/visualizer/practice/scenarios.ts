@@ -49,6 +49,11 @@ const ELECTION: Scenario = {
     },
     {
       text: (context) => context.says.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
+      question: ({ says: { questions } }) => ({
+        text: questions.election.text,
+        answers: [questions.election.refuse, questions.election.grant, questions.election.compete],
+        right: 1,
+      }),
       until: ({ now }) => [...votesIn(now).values()].some((voters) => voters.length > 1),
     },
     {
@@ -91,6 +96,10 @@ const ONE_EDIT: Scenario = {
     },
     {
       text: (context) => context.says.oneEdit.written(displayName(context, leaderIn(context.now))),
+      question: (context) => {
+        const { text, one, two, all } = context.says.questions.oneEdit
+        return { text: text(displayName(context, leaderIn(context.now))), answers: [one, two, all], right: 1 }
+      },
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
     },
     {
@@ -137,6 +146,10 @@ const LEADER_GONE: Scenario = {
           displayName(context, leaderIn(context.began)),
         ),
       offers: (context) => restoreButtons(context, oldLeader(context)),
+      question: (context) => {
+        const { text, leads, campaigns, follows } = context.says.questions.leaderGone
+        return { text: text(displayName(context, oldLeader(context))), answers: [leads, campaigns, follows], right: 2 }
+      },
       until: isOldBack,
     },
     {
@@ -176,6 +189,11 @@ const SPLIT_VOTE: Scenario = {
     },
     {
       text: ({ says }) => says.splitVote.nobody,
+      question: ({ says: { questions } }) => ({
+        text: questions.splitVote.text,
+        answers: [questions.splitVote.newTerm, questions.splitVote.changedVote],
+        right: 0,
+      }),
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
@@ -215,6 +233,11 @@ const CUT_IN_TWO: Scenario = {
           deeds: [...addButton(context, 'Rope', leaderIn(context.now)).deeds, ...addButton(context, 'Kite', oldLeader(context)).deeds],
         },
       ],
+      question: (context) => {
+        const { text, only, both } = context.says.questions.cutInTwo
+        const leaders = [oldLeader(context), leaderIn(context.now)].map((leader) => only(displayName(context, leader)))
+        return { text, answers: [both, ...leaders], right: 2 }
+      },
       until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
     },
     {
@@ -328,6 +351,11 @@ export const KEEPER_SCENARIO: Scenario = {
     {
       text: (context) => context.says.keptList.add(displayName(context, awake(context.now))),
       offers: (context) => [addButton(context, 'Rope', awake(context.now))],
+      question: ({ says: { questions } }) => ({
+        text: questions.keptList.text,
+        answers: [questions.keptList.atOnce, questions.keptList.later],
+        right: 0,
+      }),
       until: (context) => someEdit(context, ({ agreed }) => agreed),
     },
     {

@@ -1,4 +1,13 @@
 /** The scenarios’ questions in French. */
 import type { questions as english } from './en.ts'
 
-export const questions: typeof english = {}
+export const questions: typeof english = {
+  right: 'Bonne prédiction.',
+  wrong: (answer) => `Pas tout à fait. La réponse : ${answer}.`,
+  election: { text: 'Que font les autres ?', refuse: 'Ils refusent', grant: 'Ils votent pour', compete: 'Ils se présentent' },
+  oneEdit: { text: (who) => `Combien de suiveurs doivent le confirmer à ${who} ?`, one: 'Un', two: 'Deux', all: 'Les quatre' },
+  leaderGone: { text: (who) => `Que fera alors ${who} ?`, leads: 'Diriger', campaigns: 'Se présenter', follows: 'Suivre' },
+  splitVote: { text: 'Qu’est-ce qui les départage ?', newTerm: 'Un nouveau mandat', changedVote: 'Un vote modifié' },
+  cutInTwo: { text: 'Quel leader peut valider son élément ?', only: (who) => `Seulement ${who}`, both: 'Les deux' },
+  keptList: { text: 'Quand sera-t-il validé ?', atOnce: 'Aussitôt', later: 'Au réveil d’un autre téléphone' },
+}
