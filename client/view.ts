@@ -58,7 +58,7 @@ export type FrontProblem = 'not-a-link' | 'half-a-link' | 'guest' | 'no-room' | 
 /** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
   readonly at: 'practice'
-  /** The scenario name in the URL. It may be empty or unknown. */
+  /** The scenario name and step in the URL. It may be empty or unknown. */
   readonly scenario: string
 }
 

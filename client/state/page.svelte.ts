@@ -378,9 +378,9 @@ function practiceScreen(): PracticeScreen | null {
   return scenario === null ? null : { at: 'practice', scenario }
 }
 
-// Practice URLs are `#practice` and `#practice/<scenario>`. They cannot clash with a share link, because secrets are longer.
+// Practice URLs are `#practice` and `#practice/<scenario>[/<step>]`. They cannot clash with a share link, because secrets are longer.
 
-/** The scenario name in a URL fragment, possibly empty. Null if the fragment is not a practice URL. */
+/** The scenario name and step in a URL fragment, possibly empty. Null if the fragment is not a practice URL. */
 function scenarioIn(fragment: string): string | null {
-  return /^#practice(?:\/([\w-]*))?$/.exec(fragment)?.[1] ?? (fragment === '#practice' ? '' : null)
+  return /^#practice(?:\/(.*))?$/.exec(fragment)?.[1] ?? (fragment === '#practice' ? '' : null)
 }

@@ -2,7 +2,9 @@
   /** The scenario's current text and action buttons, with links to the other scenarios. */
   import type { UserAction } from '../../shared/trace/types.ts'
   import { SCENARIOS } from './practice/scenarios.ts'
-  import type { StepButton, Scenario } from './practice/scenario-steps.ts'
+  import type { Question, StepButton, Scenario } from './practice/scenario-steps.ts'
+  import type { Verdict } from './practice/run.svelte.ts'
+  import Prediction from './Prediction.svelte'
   import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
   import { ITEM } from '../ui/messages/items.ts'
   import ToolIcon from './ToolIcon.svelte'
@@ -14,6 +16,10 @@
     nth: number
     text: string
     offers: readonly (StepButton & { readonly done: boolean })[]
+    question: Question | null
+    /** The index of the answer that the user chose. */
+    prediction: number | null
+    verdict: Verdict | null
     /** The scenario has ended: no more narration will follow. */
     over: boolean
     time: string
@@ -23,6 +29,7 @@
     finished: ReadonlySet<string>
     rules: 'paper' | 'ours'
     onactions: (deeds: readonly UserAction[]) => void
+    onpredict: (answer: number) => void
     onrules: (rules: 'paper' | 'ours') => void
     /** Starts the same scenario again. */
     onagain: () => void
@@ -36,6 +43,9 @@
     nth,
     text,
     offers,
+    question,
+    prediction,
+    verdict,
     over,
     time,
     isMoving,
@@ -43,6 +53,7 @@
     finished,
     rules,
     onactions,
+    onpredict,
     onrules,
     onagain,
     onsave,
@@ -96,9 +107,15 @@
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
     <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
   </h1>
+  <div class="step">
   <p class="told">
     <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
-    <span role="status"><span tabindex="-1" bind:this={words}>{told}</span></span>
+    <span role="status">
+      {#if verdict !== null && !isOwnTurn}
+        <strong class:right={verdict.isRight}>{verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}</strong>
+      {/if}
+      <span tabindex="-1" bind:this={words}>{told}</span>
+    </span>
     {#each offers as { label, deeds, done } (label)}
       <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
         >{label}</button
@@ -110,6 +127,8 @@
       <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
     {/if}
   </p>
+  <Prediction {question} {prediction} {onpredict} />
+  </div>
   <nav aria-label={GUIDE.scenarios}>
     {#each SCENARIOS as { id } (id)}
       <a
@@ -176,8 +195,19 @@
   .time {
     display: none;
   }
-  .told {
+  .step {
     margin: var(--s3) 0 var(--s4);
+  }
+  strong {
+    display: block;
+    color: var(--trouble);
+    font-size: var(--text-m);
+    font-weight: 620;
+  }
+  strong.right {
+    color: var(--accent);
+  }
+  .told {
     font-size: 1.125rem;
     line-height: 1.5;
     text-wrap: pretty;
@@ -268,9 +298,11 @@
     .guide {
       padding: var(--s3) min(1.125rem, 6vw);
     }
-    .told {
-      min-height: 4.5rem;
+    .step {
+      min-height: 6.5rem;
       margin: 0.25rem 0 0;
+    }
+    .told {
       font-size: var(--text-row);
     }
     nav,
@@ -296,10 +328,10 @@
       font: 500 var(--text-s) / 1.5 var(--mono);
     }
   }
-  /* Reserve four lines, so that the diagram does not move when the text changes. */
+  /* Reserve space for a text and a question, so that the diagram does not move when the text changes. */
   @media (max-width: 40rem) {
-    .told {
-      min-height: 6.75rem;
+    .step {
+      min-height: 9rem;
     }
   }
   /* At large font sizes, the text needs the clock's space. */

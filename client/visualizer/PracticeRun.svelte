@@ -15,20 +15,24 @@
   interface Props {
     scenario: Scenario
     rules: 'paper' | 'ours'
+    /** The index of the step to open at. */
+    from: number
     shown: 'picture' | 'words'
     finished: ReadonlySet<string>
     /** Another recording is shown, so this run is paused. */
     away: boolean
+    /** Called with the index of each step that is shown. */
+    onstep: (nth: number) => void
     onfinish: () => void
     onrules: (rules: 'paper' | 'ours') => void
     onagain: () => void
     onopen: () => void
     onowntabs: () => void
   }
-  let { scenario, rules, shown, finished, away, onfinish, onrules, onagain, onopen, onowntabs }: Props = $props()
+  let { scenario, rules, from, shown, finished, away, onstep, onfinish, onrules, onagain, onopen, onowntabs }: Props = $props()
 
   // svelte-ignore state_referenced_locally: another scenario, or other rules, is another component.
-  const run = new Run(scenario, rules, () => prefersReducedMotion.current)
+  const run = new Run(scenario, rules, () => prefersReducedMotion.current, from)
   const { source, playhead } = run
   // svelte-ignore state_referenced_locally
   setAppearanceContext(getFlagsContext(), getHuesContext(), (node) => node === scenario.keeper?.node)
@@ -37,14 +41,19 @@
   let { chapter, offers } = $derived(run)
   let over = $derived(chapter.isLast && !playhead.hasNews && isSettledCluster(playhead.frame))
   $effect(() => {
-    if (source.isReady && chapter.isLast) untrack(onfinish)
+    if (run.isReady && chapter.isLast) untrack(onfinish)
+  })
+  $effect(() => {
+    if (!run.isReady) return
+    const { nth } = chapter
+    untrack(() => onstep(nth))
   })
   $effect(() => {
     if (away) untrack(() => playhead.pause())
   })
 </script>
 
-{#if away}{:else if source.isReady}
+{#if away}{:else if run.isReady}
   <Viewer
     {source}
     {playhead}
@@ -62,6 +71,10 @@
         nth={chapter.nth}
         text={chapter.text}
         {offers}
+        question={chapter.question}
+        prediction={run.prediction}
+        verdict={run.verdict}
+        onpredict={(answer) => run.predict(answer)}
         {over}
         time={seconds(playhead.at - source.timeline.begins)}
         isMoving={playhead.runs !== 'no'}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The practice page: five simulated nodes, and scenarios that explain their behaviour. */
   import { SvelteSet } from 'svelte/reactivity'
-  import { SCENARIOS } from './practice/scenarios.ts'
+  import { fragmentOf, stepAt, stepInFragment } from './practice/step-link.ts'
   import { readRecording } from './playback/recording-file.ts'
   import type { Recording } from '../../shared/trace/types.ts'
   import Icon from '../ui/components/Icon.svelte'
@@ -12,10 +12,11 @@
   import SavedRun from './SavedRun.svelte'
   import { GUIDE, REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
 
-  /** `scenario` is the id from the URL. An unknown id starts the first scenario. */
-  let { scenario: id, onaction }: PracticeProps = $props()
+  let { scenario: path, onaction }: PracticeProps = $props()
 
-  let scenario = $derived(SCENARIOS.find((one) => one.id === id) ?? SCENARIOS[0]!)
+  // svelte-ignore state_referenced_locally: the address follows the current step, so only `hashchange` means that the user navigated.
+  let start = $state.raw(stepAt(path))
+  let scenario = $derived(start.scenario)
   let shown = $state<'picture' | 'words'>('picture')
   let chosenRules = $state<'paper' | 'ours'>('paper')
   let rules = $derived(scenario.isOnlyOnPaper === true ? 'paper' : chosenRules)
@@ -27,12 +28,31 @@
   /** A recording opened from a file. It replaces the scenario. */
   let opened = $state.raw<{ readonly name: string; readonly recording: Recording } | null>(null)
   let problem = $state('')
-  $effect(() => {
-    // Navigating to another scenario closes the opened recording.
-    void scenario
-    opened = null
-  })
   let chooser: HTMLInputElement
+
+  function onhashchange(): void {
+    const linked = stepInFragment(location.hash)
+    if (linked === null) return
+    start = linked
+    opened = null
+    round++
+  }
+
+  function restart(): void {
+    start = { scenario, nth: 0 }
+    round++
+  }
+
+  function changeRules(next: 'paper' | 'ours'): void {
+    const before = rules
+    chosenRules = next
+    if (rules !== before) restart()
+  }
+
+  function showInAddress(nth: number): void {
+    // `hashchange` comes later than the change, so the address may already name another page.
+    if (stepInFragment(location.hash)?.scenario === scenario) history.replaceState(history.state, '', fragmentOf({ scenario, nth }))
+  }
 
   async function open(file: File | undefined): Promise<void> {
     if (file === undefined) return
@@ -49,6 +69,7 @@
 </script>
 
 <svelte:window
+  {onhashchange}
   onpointerdown={() => (problem = '')}
   ondragover={(event) => event.dataTransfer?.types.includes('Files') && event.preventDefault()}
   {ondrop}
@@ -74,16 +95,18 @@
 {#if opened !== null}
   {#key opened}<SavedRun {...opened} {shown} onclose={() => (opened = null)} />{/key}
 {/if}
-{#key `${scenario.id} ${rules} ${round}`}
+{#key round}
   <PracticeRun
     {scenario}
     {rules}
+    from={start.nth}
     {shown}
     {finished}
     away={opened !== null}
     onfinish={() => finished.add(scenario.id)}
-    onrules={(next) => (chosenRules = next)}
-    onagain={() => round++}
+    onstep={showInAddress}
+    onrules={changeRules}
+    onagain={restart}
     onopen={() => chooser.click()}
     onowntabs={() => onaction({ do: 'create', name: REAL.nameOfPractice, practice: true })}
   />

@@ -96,3 +96,23 @@ test('the election scenario starts with empty logs', async () => {
   )
   run.close()
 })
+
+test.each(SCENARIOS.map(({ id }) => id))('a link to a step of %s shows what Next leads to, and Back returns to the start', async (id) => {
+  const scenario = scenarioOf(id)
+  const shown = ({ chapter, playhead }: Run): unknown => [chapter.nth, chapter.text, playhead.frame, playhead.told]
+  const walked = await begin(scenario, 'paper')
+  const expected = new Map<number, unknown>()
+  for (let presses = 0; !walked.chapter.isLast && presses < PRESSES_MAX; presses++) {
+    await press(walked)
+    if (!expected.has(walked.chapter.nth)) expected.set(walked.chapter.nth, shown(walked))
+  }
+  walked.close()
+  for (const nth of [2, scenario.steps.length - 1]) {
+    const linked = await begin(scenario, 'paper', false, nth)
+    expect(linked.isReady).toBe(true)
+    expect(shown(linked)).toEqual(expected.get(nth))
+    for (let presses = 0; presses < PRESSES_MAX; presses++) linked.playhead.back()
+    expect(linked.chapter.nth).toBe(0)
+    linked.close()
+  }
+})

@@ -43,8 +43,8 @@ export async function startInProcessWorker(): Promise<void> {
   await import('../../client/visualizer/practice/worker.ts')
 }
 
-export async function begin(scenario: Scenario, rules: 'paper' | 'ours', jumps = false): Promise<Run> {
-  const run = new Run(scenario, rules, () => jumps)
+export async function begin(scenario: Scenario, rules: 'paper' | 'ours', jumps = false, from = 0): Promise<Run> {
+  const run = new Run(scenario, rules, () => jumps, from)
   await settle(run)
   return run
 }

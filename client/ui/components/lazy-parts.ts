@@ -124,7 +124,7 @@ export interface ListProps extends Record<string, unknown> {
 }
 
 export interface PracticeProps extends Record<string, unknown> {
-  /** The scenario's name in the URL. */
+  /** The scenario's name and step in the URL, such as `figure-8/4`. */
   readonly scenario: string
   readonly onaction: (action: Action) => void
 }

@@ -1,4 +1,5 @@
 /** One run of a scenario: its current step, the actions that the step asks for, and what Next does. */
+import { SvelteMap } from 'svelte/reactivity'
 import type { Millis } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { ReachedStep } from './scenario-progress.ts'
@@ -6,6 +7,16 @@ import type { StepButton, Scenario } from './scenario-steps.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import { Playhead } from '../playhead.svelte.ts'
 import { PracticeSource } from './source.svelte.ts'
+
+/** Limit on the presses of Next that lead to a step, in case the run never reaches it. */
+const PRESSES_MAX = 200
+
+/** How the user's prediction turned out. */
+export interface Verdict {
+  readonly isRight: boolean
+  /** The answer that came true. */
+  readonly answer: string
+}
 
 export class Run {
   readonly source: PracticeSource
@@ -16,15 +27,28 @@ export class Run {
   /** The last user actions and their time. A phone takes a moment to fall asleep, and the action is recorded only then. */
   #last = $state.raw<{ readonly at: Millis; readonly deeds: readonly UserAction[] } | null>(null)
 
-  /** `jumps`: whether Next jumps to the next sentence without animation. */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', jumps: () => boolean) {
-    this.#jumps = jumps
-    this.source = new PracticeSource(scenario, rules, (after) => {
+  /** The index of the answer that the user chose, by the text of its question. */
+  readonly #predictions = new SvelteMap<string, number>()
+  /** The step that the run is skipping to, and how often Next may still be pressed for it. */
+  #goal: { readonly nth: number; presses: number } | null
+  #isReady = $state(false)
+
+  /** `jumps`: whether Next jumps to the next sentence without animation. `from`: the index of the step to open at. */
+  constructor(scenario: Scenario, rules: 'paper' | 'ours', jumps: () => boolean, from = 0) {
+    this.#jumps = () => this.#goal !== null || jumps()
+    this.#goal = { nth: from, presses: PRESSES_MAX }
+    const onreplaced = (after: 'beginning' | 'deeds'): void => {
       if (after === 'beginning') this.playhead.first()
       else if (this.#wasPlaying) this.playhead.play()
       else this.playhead.next(this.#jumps())
-    })
+    }
+    this.source = new PracticeSource(scenario, rules, onreplaced, () => this.#skipToGoal())
     this.playhead = new Playhead(this.source)
+  }
+
+  /** False until the run has reached the step to open at. */
+  get isReady(): boolean {
+    return this.#isReady
   }
 
   /** The scenario's current step. */
@@ -49,6 +73,49 @@ export class Run {
     const { due } = this
     if (due.length > 0) this.do(due)
     else this.playhead.next(this.#jumps())
+  }
+
+  /** The index of the answer that the user chose for the current step's question. */
+  get prediction(): number | null {
+    const { question } = this.chapter
+    return question === null ? null : (this.#predictions.get(question.text) ?? null)
+  }
+
+  /** Null unless the current step shows the outcome of a question that the user answered. */
+  get verdict(): Verdict | null {
+    const question = this.chapter.outcomeOf
+    if (question === null || !this.#predictions.has(question.text)) return null
+    return { isRight: this.#predictions.get(question.text) === question.right, answer: question.answers[question.right]! }
+  }
+
+  /** Records an answer to the current step's question, and goes on to its outcome. */
+  predict(answer: number): void {
+    const { question, nth } = this.chapter
+    if (question === null) return
+    this.#predictions.set(question.text, answer)
+    if (this.#jumps()) {
+      this.#goal = { nth: nth + 1, presses: PRESSES_MAX }
+      return this.#skipToGoal()
+    }
+    const isWaiting = this.chapter === this.source.newest
+    const actions = isWaiting ? this.offers.flatMap(({ done, deeds }) => (done ? [] : deeds)) : []
+    this.playhead.play()
+    if (actions.length > 0) this.do(actions)
+  }
+
+  /** Presses Next until the goal is reached. It waits for the Worker after each request, so the run does not depend on timing. */
+  #skipToGoal(): void {
+    while (this.#goal !== null && !this.source.isBusy) {
+      this.playhead.pause()
+      if (this.chapter.nth >= this.#goal.nth || this.#goal.presses-- === 0) {
+        this.#goal = null
+        this.#isReady = true
+        return
+      }
+      this.next()
+      // Next animates only if no later stop is known yet.
+      if (this.playhead.runs !== 'no') this.source.want(this.source.until)
+    }
   }
 
   do(actions: readonly UserAction[]): void {

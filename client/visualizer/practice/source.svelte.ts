@@ -17,6 +17,7 @@ export class PracticeSource implements Source {
   readonly #scenario: Scenario
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
   readonly #onreplaced: (after: 'beginning' | 'deeds') => void
+  readonly #onidle: () => void
   #timeline = $state.raw(new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] }))
   #story = $state.raw(new RecordingTranscript(this.#timeline, null))
   #until = $state<Millis>(0)
@@ -24,11 +25,16 @@ export class PracticeSource implements Source {
   #requestedUntil: Millis = 0
   /** Number of `begin` and action requests that the Worker has not answered yet. Until then its events are stale. */
   #pendingChanges = 0
+  #pendingRequests = 0
   /** The pending action request. Further actions at the same time are appended to it. */
   #pendingActions: Extract<WorkerRequest, { is: 'deeds' }> | null = null
 
-  /** `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their time. */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'deeds') => void) {
+  /**
+   * `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their time. `onidle` is called
+   * when the Worker has answered every request.
+   */
+  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'deeds') => void, onidle: () => void) {
+    this.#onidle = onidle
     this.#scenario = scenario
     this.#onreplaced = onreplaced
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => this.#handleResponse(data))
@@ -46,6 +52,11 @@ export class PracticeSource implements Source {
   /** False until there is something to show. */
   get isReady(): boolean {
     return this.#isReady
+  }
+
+  /** True while the Worker has a request to answer. */
+  get isBusy(): boolean {
+    return this.#pendingRequests > 0
   }
 
   readonly #read = $derived.by(() => this.#story.until(this.#until))
@@ -92,10 +103,12 @@ export class PracticeSource implements Source {
   }
 
   #post(request: WorkerRequest): void {
+    this.#pendingRequests++
     this.#worker.postMessage(request, [])
   }
 
   #handleResponse({ begun, events, until, broken }: WorkerResponse): void {
+    this.#pendingRequests--
     if (broken !== null) reportError(new Error(`Practice broke a rule: ${broken}`))
     if (begun !== null) this.#pendingChanges--
     if (this.#pendingChanges > 0) return
@@ -109,5 +122,6 @@ export class PracticeSource implements Source {
     this.#until = until
     if (begun !== null) this.#onreplaced(this.#isReady ? 'deeds' : 'beginning')
     this.#isReady = true
+    if (!this.isBusy) this.#onidle()
   }
 }
