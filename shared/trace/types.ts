@@ -25,8 +25,6 @@ export interface NodeView {
   readonly deadline: Millis | null
   /** The newest entries. `first` is the index of the first of them. */
   readonly log: { readonly first: Index; readonly cells: readonly Cell[] }
-  /** The last index that a snapshot has replaced in the log. Recorded only in practice, and only if there is one. */
-  readonly compacted?: Index
   readonly commitIndex: Index
   readonly voters: readonly NodeId[]
   /** Only practice records this field and the next two. Tabs do not send them to each other. */

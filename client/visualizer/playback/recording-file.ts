@@ -71,7 +71,6 @@ const NODE_VIEW = v.strictObject({
   votes: nodes,
   deadline: v.nullable(time),
   log: v.strictObject({ first: count, cells: listOf(CELL, CELLS_MAX) }),
-  compacted: v.exactOptional(count),
   commitIndex: count,
   voters: nodes,
 })
@@ -85,7 +84,6 @@ const CHANGES = v.strictObject({
   votes: v.exactOptional(drawn.votes),
   deadline: v.exactOptional(drawn.deadline),
   log: v.exactOptional(drawn.log),
-  compacted: drawn.compacted,
   commitIndex: v.exactOptional(drawn.commitIndex),
   voters: v.exactOptional(drawn.voters),
 })

@@ -109,8 +109,7 @@ export class PracticeSimulation {
     this.#simulation = new Simulation({ seed, budget: STEPS_MAX, trace: null })
     this.#cluster = new Cluster(this.#simulation, profileOf(practice), (transition, page, now) => {
       const clock = page.clock.now()
-      const events = this.#recorder.handleTransition(transition, clock)
-      this.#record('after' in transition ? withCompaction(events, transition.after) : events, now - clock - OPENING_MS)
+      this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
     this.#openAll(this.timeline.crew)
     for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
@@ -132,7 +131,7 @@ export class PracticeSimulation {
   get nodeViews(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
     const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
-    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock({ ...nodeViewOf(node, commandLabel), ...compactionOf(node) }, by(page)))
+    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(nodeViewOf(node, commandLabel), by(page)))
     return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, view(page, node)] as const)))
   }
 
@@ -276,15 +275,6 @@ export class PracticeSimulation {
     const machines = new Set(nodes.map((node) => this.#machines.get(node)?.index))
     return ({ machine }) => machines.has(machine)
   }
-}
-
-/** Adds `compacted` to the events that report the node's log. */
-function withCompaction(events: readonly Event[], node: RaftNode): readonly Event[] {
-  return events.map((event) => (event.is === 'turn' && event.now.log ? { ...event, now: { ...event.now, ...compactionOf(node) } } : event))
-}
-
-function compactionOf({ log }: RaftNode): Pick<NodeView, 'compacted'> {
-  return log.base.index > BOOTSTRAP_COUNT ? { compacted: log.base.index - BOOTSTRAP_COUNT } : {}
 }
 
 // The network, disks and timing of a practice.
