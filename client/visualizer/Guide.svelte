@@ -89,7 +89,7 @@
   /** When the pressed button disappears, the focus moves to the text and not to the top of the page. */
   let words: HTMLElement
   $effect(() => {
-    void [told, offers.length]
+    void [told, offers.length, question]
     if (document.activeElement === document.body) words.focus({ preventScroll: true })
   })
 </script>
@@ -108,26 +108,28 @@
     <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
   </h1>
   <div class="step">
-  <p class="told">
-    <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
-    <span role="status">
-      {#if verdict !== null && !isOwnTurn}
-        <strong class:right={verdict.isRight}>{verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}</strong>
+    <p class="told">
+      <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
+      <span role="status">
+        {#if verdict !== null && !isOwnTurn}
+          <strong class:right={verdict.isRight}
+            >{verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}</strong
+          >
+        {/if}
+        <span tabindex="-1" bind:this={words}>{told}</span>
+      </span>
+      {#each offers as { label, deeds, done } (label)}
+        <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
+          >{label}</button
+        >
+      {/each}
+      {#if isLast && next !== undefined}
+        <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a>
+      {:else if isOwnTurn}
+        <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
       {/if}
-      <span tabindex="-1" bind:this={words}>{told}</span>
-    </span>
-    {#each offers as { label, deeds, done } (label)}
-      <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
-        >{label}</button
-      >
-    {/each}
-    {#if isLast && next !== undefined}
-      <a class="button solid small" href="#practice/{next.id}">{NARRATION.titles[next.id]}<ToolIcon name="right" size={14} /></a>
-    {:else if isOwnTurn}
-      <button type="button" class="button solid small" onclick={onowntabs}>{REAL.practiceList}</button>
-    {/if}
-  </p>
-  <Prediction {question} {prediction} {onpredict} />
+    </p>
+    <Prediction {question} {prediction} {onpredict} />
   </div>
   <nav aria-label={GUIDE.scenarios}>
     {#each SCENARIOS as { id } (id)}

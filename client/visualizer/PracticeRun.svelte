@@ -71,7 +71,7 @@
         nth={chapter.nth}
         text={chapter.text}
         {offers}
-        question={chapter.question}
+        question={run.question}
         prediction={run.prediction}
         verdict={run.verdict}
         onpredict={(answer) => run.predict(answer)}

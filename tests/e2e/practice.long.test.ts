@@ -2,13 +2,14 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
+import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const PHONE = { width: 390, height: 844 }
-const AFTER_ELECTION = ['one-edit', 'leader-gone', 'split-vote', 'cut-in-two', 'kept-list']
+const AFTER_ELECTION = SCENARIOS.slice(1).map(({ id }) => id)
 /** A polling timeout that is long enough for a busy machine. */
 const SOON = { timeout: 60_000 }
 
@@ -114,6 +115,8 @@ describe('practice', () => {
     environment.play(async (fixture) => {
       const page = await openPractice(fixture, `/${scenario}`)
       await toTheEnd(page)
+      // The address now names the last step.
+      await page.goto(`${fixture.url}#practice/${scenario}`)
       await page.reload()
       await toTheEnd(page, KEYS)
     }),

@@ -38,15 +38,12 @@ const CAME_TRUE: { readonly [id in Scenario['id']]?: (outcome: Outcome) => Recor
   'one-edit': ({ timeline, asked, turns }) => {
     const [leader, edit] = [leaderIn(asked)!.id, asked.edits[0]!]
     const committed = turns.find(({ at }) => knowsCommitted(nodeIn(timeline.frameAt(at), leader)!, edit))!.at
-    const isConfirmed = (follower: string): boolean =>
-      timeline.events.some(
-        (event) =>
-          event.is === 'turn' &&
-          event.at <= committed &&
-          event.heard.some(({ from, to, yes }) => from === follower && to === leader && yes === true) &&
-          hasEdit(nodeIn(timeline.frameAt(event.at), follower)!, edit),
-      )
-    const count = asked.nodes.filter(({ id }) => isConfirmed(id)).length
+    const before = turns.filter(({ at }) => at <= committed)
+    const heard = before.flatMap((turn) => (turn.node === leader ? turn.heard : []))
+    const confirmations = before
+      .flatMap(({ at, node, said }) => (hasEdit(nodeIn(timeline.frameAt(at), node)!, edit) ? said : []))
+      .filter(({ from, key, yes }) => yes === true && heard.some((reply) => reply.from === from && reply.key === key))
+    const count = new Set(confirmations.map(({ from }) => from)).size
     return { One: count === 1, Two: count === 2, 'All four': count === 4 }
   },
   'leader-gone': ({ asked, shown, turns }) => {
@@ -85,6 +82,11 @@ function beginAtQuestion(scenario: Scenario, rules: 'paper' | 'ours', jumps = fa
   return begin(scenario, rules, jumps, nth)
 }
 
+async function press(run: Run): Promise<void> {
+  run.next()
+  await settle(run)
+}
+
 async function predict(run: Run, answer: number): Promise<void> {
   run.predict(answer)
   await settle(run)
@@ -110,13 +112,20 @@ test.each(cases)('answering the question of %s under the %s rules shows its outc
   run.close()
 })
 
+test.each(SCENARIOS.map(({ id }) => id))('one press of Next goes past the question of %s', async (id) => {
+  const run = await beginAtQuestion(scenarioOf(id), 'paper')
+  expect(run.question).not.toBeNull()
+  await press(run)
+  expect(run.question).toBeNull()
+  run.close()
+})
+
 test('a wrong prediction is told the right answer, and a skipped question has no verdict', async () => {
   const run = await beginAtQuestion(scenarioOf('election'), 'paper')
   const { nth } = run.chapter
-  run.next()
-  await settle(run)
-  expect([run.chapter.nth, run.verdict]).toEqual([nth + 1, null])
-  run.playhead.back()
+  while (run.chapter.nth === nth) await press(run)
+  expect(run.verdict).toBeNull()
+  while (run.question === null) run.playhead.back()
   await predict(run, 0)
   expect(run.verdict).toEqual({ isRight: false, answer: 'Vote for it' })
   run.close()
@@ -126,7 +135,7 @@ test('Play stops at a question', async () => {
   const run = await begin(scenarioOf('one-edit'), 'paper', false, 1)
   run.playhead.play()
   await settle(run)
-  expect(run.chapter.question?.text).toMatch(/^How many followers/)
+  expect(run.question?.text).toMatch(/^How many followers/)
   run.close()
 })
 

@@ -3,7 +3,7 @@ import { SvelteMap } from 'svelte/reactivity'
 import type { Millis } from '../../../shared/raft/types.ts'
 import type { RecordingTimeline } from '../playback/timeline.ts'
 import type { ReachedStep } from './scenario-progress.ts'
-import type { StepButton, Scenario } from './scenario-steps.ts'
+import type { Question, StepButton, Scenario } from './scenario-steps.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import { Playhead } from '../playhead.svelte.ts'
 import { PracticeSource } from './source.svelte.ts'
@@ -73,6 +73,12 @@ export class Run {
     const { due } = this
     if (due.length > 0) this.do(due)
     else this.playhead.next(this.#jumps())
+  }
+
+  /** The current step's question. Unanswered, it is shown only where the step begins: later sentences may reveal the outcome. */
+  get question(): Question | null {
+    const isAtStart = this.playhead.stop === 0 || this.source.chapterAt(this.playhead.stop - 1) !== this.chapter
+    return isAtStart || this.prediction !== null ? this.chapter.question : null
   }
 
   /** The index of the answer that the user chose for the current step's question. */
