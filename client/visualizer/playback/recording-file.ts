@@ -3,13 +3,20 @@ import * as v from 'valibot'
 import type { Message } from '../../../shared/raft/messages.ts'
 import { LIMITS } from '../../../shared/limits.ts'
 import { CELLS_MAX } from '../../../shared/trace/node-view.ts'
-import type { Recording } from '../../../shared/trace/types.ts'
+import type { MessageFields, Recording } from '../../../shared/trace/types.ts'
 
 export type OpenedRecording = { readonly ok: true; readonly recording: Recording } | { readonly ok: false; readonly why: string }
 
-/** Serializes a recording as JSON. */
+/** Serializes a recording as JSON. Readers of version 1 refuse message fields and node details, so a file with them has version 2. */
 export function writeRecording(recording: Recording): string {
-  return JSON.stringify(recording)
+  return JSON.stringify({ ...recording, version: hasDetails(recording) ? 2 : 1 })
+}
+
+function hasDetails({ from, events }: Recording): boolean {
+  const steps = events.filter((event) => event.is === 'turn')
+  const messages = [...from.flights, ...steps.flatMap(({ heard, said }) => [...heard, ...said])]
+  const views = [...from.nodes, ...steps.map(({ now }) => now)]
+  return messages.some(({ fields }) => fields !== undefined) || views.some((view) => Object.keys(NODE_DETAILS).some((key) => key in view))
 }
 
 /**
@@ -47,7 +54,7 @@ const EVENTS_MAX = 100_000
 /** The most messages received or sent in one step. */
 const MESSAGES_MAX = 10_000
 
-const NEWER = v.object({ version: v.pipe(v.number(), v.integer(), v.minValue(2)) })
+const NEWER = v.object({ version: v.pipe(v.number(), v.integer(), v.minValue(3)) })
 
 const listOf = <const T extends v.GenericSchema>(item: T, max: number) => v.pipe(v.array(item), v.maxLength(max))
 const itemText = v.pipe(v.string(), v.maxLength(LIMITS.itemText))
@@ -63,6 +70,12 @@ const CELL = v.strictObject({
   text: itemText,
 })
 
+const NODE_DETAILS = {
+  lastApplied: v.exactOptional(count),
+  snapshotIndex: v.exactOptional(count),
+  progress: v.exactOptional(listOf(v.strictObject({ node: id, nextIndex: count, matchIndex: count }), NODES_MAX)),
+}
+
 const NODE_VIEW = v.strictObject({
   role: v.picklist(['follower', 'pre-candidate', 'candidate', 'leader']),
   term: count,
@@ -73,6 +86,7 @@ const NODE_VIEW = v.strictObject({
   log: v.strictObject({ first: count, cells: listOf(CELL, CELLS_MAX) }),
   commitIndex: count,
   voters: nodes,
+  ...NODE_DETAILS,
 })
 
 const { entries: drawn } = NODE_VIEW
@@ -86,6 +100,7 @@ const CHANGES = v.strictObject({
   log: v.exactOptional(drawn.log),
   commitIndex: v.exactOptional(drawn.commitIndex),
   voters: v.exactOptional(drawn.voters),
+  ...NODE_DETAILS,
 })
 
 /** The `satisfies` clause ensures that no message type is missing. */
@@ -104,6 +119,37 @@ const MESSAGE_TYPES = {
   InstallSnapshotReply: null,
 } as const satisfies Readonly<Record<Message['type'], null>>
 
+const optionalCount = v.exactOptional(count)
+const optionalFlag = v.exactOptional(v.boolean())
+
+/** In the paper's order, which parsing gives to the fields. */
+const MESSAGE_FIELDS = v.strictObject({
+  term: count,
+  candidateId: v.exactOptional(id),
+  lastLogIndex: optionalCount,
+  lastLogTerm: optionalCount,
+  voteGranted: optionalFlag,
+  preVote: v.exactOptional(v.literal(true)),
+  leaderId: v.exactOptional(id),
+  success: optionalFlag,
+  prevLogIndex: optionalCount,
+  prevLogTerm: optionalCount,
+  entries: v.exactOptional(listOf(v.strictObject({ index: count, ...CELL.entries }), EVENTS_MAX)),
+  leaderCommit: optionalCount,
+  matchIndex: optionalCount,
+  hintIndex: optionalCount,
+  hintTerm: optionalCount,
+  lastIncludedIndex: optionalCount,
+  lastIncludedTerm: optionalCount,
+  offset: optionalCount,
+  data: optionalCount,
+  done: optionalFlag,
+  commands: v.exactOptional(listOf(v.strictObject({ text: itemText }), EVENTS_MAX)),
+  reason: v.exactOptional(v.picklist(['not-leader', 'gap', 'busy', 'invalid'])),
+  readIndex: optionalCount,
+  successors: v.exactOptional(nodes),
+} satisfies Readonly<Record<keyof MessageFields, unknown>>)
+
 const MESSAGE_SUMMARY = v.strictObject({
   type: v.picklist(Object.keys(MESSAGE_TYPES) as Message['type'][]),
   from: id,
@@ -112,6 +158,7 @@ const MESSAGE_SUMMARY = v.strictObject({
   key: id,
   entries: count,
   yes: v.nullable(v.boolean()),
+  fields: v.exactOptional(MESSAGE_FIELDS),
 })
 
 const USER_ACTION = v.variant('do', [
@@ -150,7 +197,8 @@ const FRAME = v.strictObject({
 })
 
 const RECORDING: v.GenericSchema<unknown, Recording> = v.strictObject({
-  version: v.literal(1),
+  // Version 2 only adds optional fields, so both have the same form once they are read.
+  version: v.pipe(v.picklist([1, 2]), v.transform(() => 1 as const)),
   crew: listOf(v.strictObject({ node: id, person: id, name: id }), NODES_MAX),
   from: FRAME,
   events: v.pipe(

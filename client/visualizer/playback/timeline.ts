@@ -11,7 +11,7 @@ const KEYFRAME_INTERVAL = 500
 /** How long a lost message is drawn. */
 const LOST_MS: Millis = 20
 /** Clocks of different tabs agree only to this precision. A message may seem to arrive before it was sent. */
-const SKEW_MS: Millis = 20
+export const SKEW_MS: Millis = 20
 
 interface SentMessage {
   readonly note: MessageSummary

@@ -2,13 +2,14 @@
  * The simulation behind practice: a small cluster of full-stack tabs in virtual time, fully determined by a seed and the user's actions.
  */
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
-import { atClock, Recorder, shifted } from '../../../shared/host/trace-recorder.ts'
+import { atClock, shifted } from '../../../shared/host/trace-recorder.ts'
 import { commandLabel } from '../../../shared/list-client/command-labels.ts'
 import { LEVELS } from '../../../shared/limits.ts'
 import { END, type Command } from '../../../shared/list/commands.ts'
 import type { RaftNode, Settings } from '../../../shared/raft/node.ts'
 import type { Entry, Member, Configuration } from '../../../shared/raft/types.ts'
 import { RecordingTimeline, blankFrame } from '../playback/timeline.ts'
+import { DetailedRecorder } from './detailed-recorder.ts'
 import { nodeViewOf } from '../../../shared/trace/node-view.ts'
 import type { UserAction, Event, NodeView, Recording, Participant } from '../../../shared/trace/types.ts'
 import { packCommand } from '../../../shared/wire/commands.ts'
@@ -94,7 +95,7 @@ export class PracticeSimulation {
   readonly #simulation: Simulation
   readonly #cluster: Cluster
   readonly #machines = new Map<NodeId, SimMachine>()
-  readonly #recorder = new Recorder(commandLabel)
+  readonly #recorder = new DetailedRecorder(commandLabel, BOOTSTRAP_COUNT)
   /** The faults that are in effect. */
   #faults: readonly Fault[] = []
 
@@ -131,7 +132,10 @@ export class PracticeSimulation {
   get nodeViews(): ReadonlyMap<NodeId, NodeView> {
     const { pages } = this.#cluster
     const by = (page: SimPage): Millis => this.#simulation.now - page.clock.now() - OPENING_MS
-    const view = (page: SimPage, node: RaftNode): NodeView => withoutBootstrap(atClock(nodeViewOf(node, commandLabel), by(page)))
+    const view = (page: SimPage, node: RaftNode): NodeView => ({
+      ...withoutBootstrap(atClock(nodeViewOf(node, commandLabel), by(page))),
+      ...this.#recorder.detailsOf(node),
+    })
     return new Map(pages.flatMap((page) => page.nodes.map((node) => [node.id, view(page, node)] as const)))
   }
 

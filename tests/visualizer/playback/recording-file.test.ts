@@ -38,7 +38,7 @@ describe('invalid recording files', () => {
     ['a truncated file', (good) => writeRecording(good).slice(0, 5_000), 'This file is no recording, or only a part of one.'],
     ['JSON of another format', () => ({ items: [] }), 'This file is no recording: version is wrong.'],
     ['JSON that is not an object', () => 7, 'This file is no recording.'],
-    ['a recording of a newer version', (good) => ({ ...good, version: 2, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
+    ['a recording of a newer version', (good) => ({ ...good, version: 3, more: 1 }), 'A newer version of Flotilla wrote this recording.'],
     ['an unknown field', (good) => ({ ...good, more: 1 }), 'This file is no recording: more is wrong.'],
     [
       'a time that is not a number',
