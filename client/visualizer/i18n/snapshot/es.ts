@@ -1,4 +1,28 @@
 /** The texts of the snapshot scenario in Spanish. */
 import type { snapshot as english } from './en.ts'
 
-export const snapshot: typeof english = {}
+export const snapshot: typeof english = {
+  crash: (who) => `Un log no puede crecer sin fin, así que los nodos descartan entradas antiguas. ¿Y si otro aún las necesita? Haz caer a ${who}.`,
+  away: (who, index) => `${who} no está, y su log acaba en la entrada ${index}. Añade elementos hasta que el líder compacte su log: aquí ocurre mucho antes que en pestañas reales.`,
+  addButton: 'Añadir tres elementos',
+  compacted: (leader, index) => `${leader} sustituyó todas las entradas hasta la ${index} por una instantánea: la lista tal como quedó tras ellas. Añade un elemento más.`,
+  restart: (who, needed, leader, first) => `${who} necesita la entrada ${needed}, pero el log de ${leader} ahora empieza en la ${first}. Haz volver a ${who}.`,
+  question: (who) => `¿Cómo se pone al día ${who}?`,
+  answers: {
+  entries: 'Entrada por entrada',
+  nothing: 'No puede',
+  snapshot: 'Instantánea y luego entradas',
+  },
+  sends: (leader, index) => `${leader} no puede enviar entradas que descartó, así que envía InstallSnapshot. La instantánea equivale a todas las entradas hasta lastIncludedIndex, ${index}.`,
+  installed: (who, index) => `${who} sustituyó su log y su lista por la instantánea. Su commitIndex salta a ${index}, porque una instantánea solo contiene entradas comprometidas.`,
+  caughtUp: (who) => `${who} se ha puesto al día. Las entradas posteriores a la instantánea le llegan en mensajes AppendEntries normales.`,
+  catchesUp: (who) => `${who} ha vuelto, y el log del líder aún tiene lo que necesita ahora.`,
+  notNeeded: (who) => `${who} se puso al día sin instantánea. Pulsa el nombre del escenario para empezar de nuevo.`,
+
+  takes: (who, index) => `${who} toma una instantánea hasta la entrada ${index}.`,
+  asks: (who, to) => `${who} pregunta cuánto de su instantánea tiene ya ${to}.`,
+  transfers: (who, to) => `${who} envía su instantánea a ${to}.`,
+  installs: (who, index) => `${who} instala la instantánea hasta la entrada ${index}.`,
+  label: 'instantánea',
+  covers: (index) => `Una instantánea sustituye todas las entradas hasta la ${index}`,
+}
