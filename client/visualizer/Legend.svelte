@@ -24,6 +24,8 @@
             <circle cx="7" cy="7" r="6" fill="var(--leader)" />
           {:else if is === 'stored'}
             <circle cx="7" cy="7" r="4.5" fill="none" stroke="var(--leader)" stroke-width="2" />
+          {:else if is === 'snapshot'}
+            <path d="M7 0 14 7 7 14 0 7z" fill="var(--leader)" />
           {:else if is === 'edit'}
             <rect x="1.5" y="1.5" width="11" height="11" rx="2" fill="var(--pending)" />
           {:else}

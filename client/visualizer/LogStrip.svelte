@@ -3,7 +3,7 @@
   import type { Index } from '../../shared/raft/types.ts'
   import type { Cell, DrawnNode, ClusterFrame } from '../../shared/trace/types.ts'
   import { stripOf } from './log-cells.ts'
-  import { describeEntry, TABLE } from './descriptions.ts'
+  import { describeEntry, NARRATION, TABLE } from './descriptions.ts'
 
   let { node, frame }: { node: DrawnNode; frame: ClusterFrame } = $props()
 
@@ -20,7 +20,11 @@
 
 <div class="strip" dir="ltr" bind:clientWidth={width} style:--commit="{strip.commit}rem">
   {#each strip.cells as cell (cell.is === 'entry' ? cell.index : cell.is === 'room' ? `room ${cell.nth}` : 'early')}
-    {#if cell.is === 'early'}
+    {#if cell.is === 'early' && cell.snapshot !== null}
+      <i class="early snapshot" title={NARRATION.snapshot.covers(cell.snapshot)}
+        ><span class="text">{NARRATION.snapshot.label}</span><span>{cell.words}</span></i
+      >
+    {:else if cell.is === 'early'}
       <i class="early" title={TABLE.early}>{cell.words}</i>
     {:else if cell.is === 'room'}
       <i class="none"></i>
@@ -77,6 +81,12 @@
     color: var(--ink-2);
     font-family: var(--sans);
     font-size: 0.6875rem;
+  }
+  .snapshot {
+    flex-basis: 6.5rem;
+    box-shadow: inset 0 0 0 1px var(--ink-2);
+    line-height: 1.5;
+    white-space: nowrap;
   }
   .told {
     flex-basis: 3.5rem;

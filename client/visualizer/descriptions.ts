@@ -1,6 +1,6 @@
 /** The visualizer's dictionary sections, and functions that describe a frame in text. */
 import type { NodeId } from '../../shared/raft/types.ts'
-import { isCut, leaderIn } from './playback/queries.ts'
+import { isCut, isJoining, leaderIn } from './playback/queries.ts'
 import type { Cell, DrawnNode, Edit, ClusterFrame } from '../../shared/trace/types.ts'
 import { CLUSTER } from '../ui/messages/cluster.ts'
 import { sentences } from '../ui/messages/general.ts'
@@ -38,13 +38,13 @@ export function seconds(at: number): string {
 
 function roleOf(node: DrawnNode): keyof typeof ROLES {
   if (node.state !== 'up') return node.state
-  if (node.voters.length > 0 && !node.voters.includes(node.id)) return 'learner'
+  if (isJoining(node) || (node.voters.length > 0 && !node.voters.includes(node.id))) return 'learner'
   // A pre-candidate is shown as a follower: it has not started a new term, and may never do so.
   return node.role === 'pre-candidate' ? 'follower' : node.role
 }
 
 export function roleName(node: DrawnNode): string {
-  return ROLES[roleOf(node)]
+  return node.state === 'up' && isJoining(node) ? NARRATION.membership.joining : ROLES[roleOf(node)]
 }
 
 /** Marks the quoted parts of a sentence as user-written text. */
@@ -141,6 +141,7 @@ export function describeOpening({ nodes }: ClusterFrame, name: (id: NodeId) => s
 
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
 export function messageLabel(is: MessageKind): string {
+  if (is === 'snapshot') return NARRATION.snapshot.label
   const words = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
   return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : words[is]
 }

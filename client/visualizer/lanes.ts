@@ -1,8 +1,9 @@
 /** Data for the timeline: each node's roles over time, the user's actions, and the ruler. */
 import type { Millis, NodeId } from '../../shared/raft/types.ts'
+import { nodeIn } from './playback/queries.ts'
 import type { RecordingTimeline } from './playback/timeline.ts'
 import type { UserAction, NodeView } from '../../shared/trace/types.ts'
-import { MARKS } from './descriptions.ts'
+import { MARKS, NARRATION } from './descriptions.ts'
 
 export interface Span {
   readonly is: 'follower' | 'candidate' | 'leader'
@@ -42,13 +43,14 @@ export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly 
 }
 
 /** The label for a user action, or null if it has none. Added items get edit marks instead. */
-function markOf(what: UserAction['do']): string | null {
-  return what === 'resume' || what === 'add' ? null : MARKS[what]
+function markOf(action: UserAction, at: Millis, timeline: RecordingTimeline): string | null {
+  if (action.do === 'open' && nodeIn(timeline.frameAt(at), action.node) === null) return NARRATION.membership.openedMark
+  return action.do === 'resume' || action.do === 'add' ? null : MARKS[action.do]
 }
 
 export function marksOf(timeline: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
   return timeline.events.flatMap((event) => {
-    const words = event.is === 'deed' && event.at <= until ? markOf(event.deed.do) : null
+    const words = event.is === 'deed' && event.at <= until ? markOf(event.deed, event.at, timeline) : null
     return words === null ? [] : [{ at: event.at, words }]
   })
 }

@@ -3,13 +3,15 @@ import type { Cell, DrawnNode } from '../../shared/trace/types.ts'
 import type { Index } from '../../shared/raft/types.ts'
 
 export type DrawnCell =
-  | { readonly is: 'early'; readonly words: string; readonly under: boolean }
+  /** `snapshot`: the last index of this cell if a snapshot covers all of it, or else null. */
+  | { readonly is: 'early'; readonly words: string; readonly under: boolean; readonly snapshot: Index | null }
   /** `begins`: the first visible entry of its term, which is labelled with the word "Term". */
   | { readonly is: 'entry'; readonly index: Index; readonly cell: Cell; readonly committed: boolean; readonly begins: boolean }
   | { readonly is: 'room'; readonly nth: number }
 
 /** Widths in rem, as in the stylesheet. */
 const EARLY = 2.5
+const SNAPSHOT = 6.5
 const PLAIN = 1.25
 const WITH_TERM = 3.125
 const WITH_TEXT = 3.5
@@ -30,15 +32,16 @@ export function logOf({
 }
 
 /** Lays out a node's log in `width` rem. Entries of term 0 are bootstrap entries, and get no cells of their own. */
-export function stripOf({ log, commitIndex }: DrawnNode, width: number): Strip {
+export function stripOf({ log, commitIndex, snapshotIndex = 0 }: DrawnNode, width: number): Strip {
   const firstShown = log.cells.findIndex(({ term }) => term > 0)
   let from = firstShown < 0 ? log.cells.length : firstShown
   const fitsEntirely = log.first + from <= 1 && lengthOf(drawnFrom(log, from, commitIndex)) <= width
-  const left = fitsEntirely ? width : width - EARLY - GAP
-  while (lengthOf(drawnFrom(log, from, commitIndex)) > left && from < log.cells.length) from++
+  const spaceAfter = (early: Index): number => (fitsEntirely ? width : width - (early > 0 && early <= snapshotIndex ? SNAPSHOT : EARLY) - GAP)
+  while (lengthOf(drawnFrom(log, from, commitIndex)) > spaceAfter(log.first + from - 1) && from < log.cells.length) from++
   const early = log.first + from - 1
+  const [left, snapshot] = [spaceAfter(early), early <= snapshotIndex ? early : null]
   const entries = drawnFrom(log, from, commitIndex)
-  const first: readonly DrawnCell[] = early < 1 ? [] : [{ is: 'early', words: rangeLabel(early), under: early <= commitIndex }]
+  const first: readonly DrawnCell[] = early < 1 ? [] : [{ is: 'early', words: rangeLabel(early), under: early <= commitIndex, snapshot }]
   const free = Math.max(0, Math.floor((left - GAP - lengthOf(entries)) / (PLAIN + GAP)))
   const cells = [...first, ...entries, ...Array.from({ length: free }, (_, nth): DrawnCell => ({ is: 'room', nth }))]
   return { cells, commit: Math.max(0, lengthOf(cells.filter(isCommitted))) }
@@ -64,6 +67,7 @@ function lengthOf(cells: readonly DrawnCell[]): number {
 }
 
 function widthOf(cell: DrawnCell): number {
-  if (cell.is !== 'entry') return cell.is === 'early' ? EARLY : PLAIN
+  if (cell.is === 'early') return cell.snapshot === null ? EARLY : SNAPSHOT
+  if (cell.is === 'room') return PLAIN
   return cell.cell.text !== '' ? WITH_TEXT : cell.begins ? WITH_TERM : PLAIN
 }

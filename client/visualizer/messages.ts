@@ -2,13 +2,14 @@
 import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
 
 /** `edit` is a proposal that a tab forwards to the leader. */
-export type MessageKind = 'entries' | 'beat' | 'stored' | 'ballot' | 'granted' | 'refused' | 'edit' | 'other'
+export type MessageKind = 'entries' | 'beat' | 'stored' | 'ballot' | 'granted' | 'refused' | 'edit' | 'snapshot' | 'other'
 
 export function kindOf({ type, yes, entries }: Pick<Flight, 'type' | 'yes' | 'entries'>): MessageKind {
   if (type === 'RequestVote') return 'ballot'
   if (type === 'RequestVoteReply') return yes === false ? 'refused' : 'granted'
   if (type === 'AppendEntries') return entries > 0 ? 'entries' : 'beat'
-  if (type === 'AppendEntriesReply') return 'stored'
+  if (type === 'AppendEntriesReply' || type === 'InstallSnapshotReply') return 'stored'
+  if (type === 'InstallSnapshot') return 'snapshot'
   return type === 'Propose' ? 'edit' : 'other'
 }
 
@@ -19,6 +20,6 @@ export function legendKinds({ nodes, flights }: ClusterFrame): readonly MessageK
   const inFlight = new Set(flights.map(kindOf))
   const hasLeader = nodes.some(({ state, role }) => state === 'up' && role === 'leader')
   const replication = hasLeader || REPLICATION_KINDS.some((kind) => inFlight.has(kind)) ? REPLICATION_KINDS : []
-  const last = (['other', 'edit'] as const).filter((kind) => inFlight.has(kind))
+  const last = (['snapshot', 'other', 'edit'] as const).filter((kind) => inFlight.has(kind))
   return [...replication, ...(last.length === 0 && hasLeader ? (['edit'] as const) : last)]
 }

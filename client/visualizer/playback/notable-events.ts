@@ -1,6 +1,7 @@
 /** Decides which events deserve a sentence, by comparing the frames before and after each. */
 import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import { doesVoteCount, isCut, nodeIn } from './queries.ts'
+import { configurationSentences, isLogReportedAgain, snapshotSentences } from './log-sentences.ts'
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from './narration-en.ts'
 import type { NodeNames } from './node-names.ts'
 import { isPreVote } from '../../../shared/trace/message-summary.ts'
@@ -78,6 +79,8 @@ export class NotableEvents {
       case 'deed': {
         // An added item is narrated when it is submitted.
         if (event.deed.do === 'add') return []
+        if (event.deed.do === 'open' && nodeIn(before, event.deed.node) === null)
+          return [factFor('deed', event.deed.node, this.#texts.membership.opens)]
         this.#stoppedNode = event.deed.do === 'crash' || event.deed.do === 'leave' ? event.deed.node : null
         const { nodes, text } = describeAction(event.deed, this.#names, this.#texts)
         return [{ kind: 'deed', nodes, together: null, edits: [], say: () => text }]
@@ -212,7 +215,7 @@ export class NotableEvents {
     const { log } = this.#texts
     const dropped = quoted(droppedFrom(was, turn), this.#texts)
     if (dropped !== null) facts.push(factFor('log', is.id, (who) => log.drops(who, dropped)))
-    const written = quoted(editTexts(turn.now.log?.cells ?? []), this.#texts)
+    const written = isLogReportedAgain(was, turn) ? null : quoted(editTexts(turn.now.log?.cells ?? []), this.#texts)
     if (is.role === 'leader' && written !== null) facts.push(factFor('log', is.id, (who) => log.writes(who, written, is.voters.length > 1)))
     const storing = turn.heard.findLast(({ type, entries }) => type === 'AppendEntries' && entries > 0)
     if (storing !== undefined) this.#storing.set(is.id, sentAt(storing))
@@ -227,7 +230,8 @@ export class NotableEvents {
         facts.push({ kind: 'log', nodes: [is.id], together: `${quotedEdits} is stored in ${is.term}`, edits: [], say })
       }
     }
-    return [...facts, ...this.#committed(was, is, frame)]
+    const others = [...configurationSentences(turn, was, is, this.#texts), ...snapshotSentences(turn, was, this.#names, this.#texts)]
+    return [...facts, ...this.#committed(was, is, frame), ...others.map((say) => factFor('log', is.id, say))]
   }
 
   /** The fact for a proposal forwarded to the leader. Of a batch, only the first edit's text is known. */

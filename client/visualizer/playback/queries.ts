@@ -46,6 +46,11 @@ export function votesIn(frame: ClusterFrame): ReadonlyMap<NodeId, readonly NodeI
   return votes
 }
 
+/** True for a new node that has received no entry yet, and so no configuration. */
+export function isJoining({ voters, log }: Pick<DrawnNode, 'voters' | 'log'>): boolean {
+  return voters.length === 0 && log.first === 1 && log.cells.length === 0
+}
+
 /** E6: votes of learners do not count. If `voters` is empty (a node known only from a status report), every vote counts. */
 export function doesVoteCount(voter: NodeId, { voters }: Pick<DrawnNode, 'voters'>): boolean {
   return voters.length === 0 || voters.includes(voter)

@@ -4,7 +4,7 @@ import type { membership as english } from './en.ts'
 export const membership: typeof english = {
   open: (majority, voters, who) => `Votan tres pestañas, así que la mayoría es ${majority} de ${voters}. Abre la lista en una cuarta pestaña, ${who}.`,
   openButton: (who) => `Abrir ${who}`,
-  notMember: (who) => `${who} tiene el log vacío y aún no es miembro. La lista de miembros, llamada configuración, solo cambia con una entrada del log.`,
+  notMember: (who) => `${who} tiene el registro vacío y aún no es miembro. La lista de miembros, llamada configuración, solo cambia con una entrada del registro.`,
   learner: (who, majority, voters) => `El líder añadió a ${who} como aprendiz: recibe entradas, pero no vota. La mayoría es ${majority} de ${voters}, así que ningún commit espera a ${who}.`,
   caughtUp: (who) => `${who} se ha puesto al día. Ahora el líder añadirá una configuración que da voto a ${who}.`,
   question: '¿Cuántos nodos deben guardar esa entrada para comprometerla?',

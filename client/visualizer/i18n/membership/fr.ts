@@ -4,7 +4,7 @@ import type { membership as english } from './en.ts'
 export const membership: typeof english = {
   open: (majority, voters, who) => `Trois onglets votent : la majorité est de ${majority} sur ${voters}. Ouvrez la liste dans un quatrième onglet, ${who}.`,
   openButton: (who) => `Ouvrir ${who}`,
-  notMember: (who) => `${who} a un log vide et n’est pas encore membre. La liste des membres, appelée configuration, ne change que par une entrée du log.`,
+  notMember: (who) => `${who} a un journal vide et n’est pas encore membre. La liste des membres, appelée configuration, ne change que par une entrée du journal.`,
   learner: (who, majority, voters) => `Le leader a ajouté ${who} comme apprenti, qui reçoit les entrées sans voter. La majorité est de ${majority} sur ${voters} : aucune validation n’attend ${who}.`,
   caughtUp: (who) => `${who} a rattrapé son retard. Le leader va ajouter une configuration qui donne un vote à ${who}.`,
   question: 'Combien de nœuds doivent enregistrer cette entrée pour la valider ?',
