@@ -34,7 +34,8 @@ async function play(scenario: Scenario, { practice, at }: ScenarioStart): Promis
     if (isLast) return stages
     if (stages.length === pressed) continue
     pressed = stages.length
-    done = withActions(done, since, offers[0]?.deeds ?? [])
+    // Even an empty list of actions would cancel the rest of a script.
+    if (offers[0] !== undefined) done = withActions(done, since, offers[0].deeds)
     until = since
   }
   return stages
