@@ -1,4 +1,19 @@
 /** The texts of the log-repair scenario in Arabic. */
 import type { logRepair as english } from './en.ts'
 
-export const logRepair: typeof english = {}
+export const logRepair: typeof english = {
+  conflict: (who) => `كانت قيادة الفترة 1 لدى ${who} ثم انقطع الاتصال، فلم يُعتمد الإدخالان 2 و3 هناك. لدى الآخرين في هذين الموضعين إدخالان من الفترة 2.`,
+  guess: (leader, who) => `بدأت قيادة ${leader} للفترة 3 بثلاثة إدخالات، بافتراض أنها لدى الجميع: بدأ nextIndex من 4. لم يصل رد من ${who}، فما زال matchIndex يساوي 0.`,
+  check: 'تحدد كل رسالة AppendEntries الإدخال الذي يسبق nextIndex مباشرة: هنا prevLogIndex يساوي 3 وprevLogTerm يساوي 2.',
+  mend: 'أصلح الشبكة.',
+  question: (who) => `ماذا يحدث عندما تصل رسالة كهذه إلى ${who}؟`,
+  accepts: 'تُقبل: الإدخال 3 موجود',
+  rejects: 'تُرفض ويبقى السجل كما هو',
+  deletes: 'يُحذف الإدخالان 2 و3 فورًا',
+  rejected: (who) => `أصبح دور ${who} تابعًا، ورُفضت الرسالة وبقي السجل كما هو: الإدخال 3 فيه من الفترة 1 لا 2. يذكر الرد هذا الإدخال وفترته تلميحًا.`,
+  stepsBack: (leader, who) => `لدى ${leader} ينخفض nextIndex الخاص بعقدة ${who} من 4 إلى 2، وتُعاد المحاولة. القاعدة الأساسية في الورقة ترجع إدخالًا واحدًا كل مرة، أما التلميح فيتيح تخطي الفترة 2 كلها.`,
+  overwritten: (leader, who) => `الإدخال 1 من الفترة 1 في السجلين، فينجح الفحص هذه المرة. تُحذف إدخالات ${who} ابتداءً من 2، وتُحفظ إدخالات ${leader} مكانها.`,
+  matches: (who, index) => `أصبح matchIndex الخاص بعقدة ${who} يساوي ${index}. لا تُستبدل إلا الإدخالات غير المعتمدة.`,
+  resent: (who) => `أعاد تبويب ${who} إرسال عناصره، فصارت إدخالات جديدة.`,
+  interrupted: (leader) => `انتهت قيادة ${leader} قبل تأكيد الإصلاح. يفحص كل قائد جديد سجل كل تابع بالطريقة نفسها.`,
+}
