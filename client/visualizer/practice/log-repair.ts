@@ -8,6 +8,7 @@
  * Two elections are needed for that. The leader of term 2 starts with nextIndex 2, and would overwrite the conflict without a rejection.
  */
 import type { Index } from '../../../shared/raft/types.ts'
+import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { ClusterFrame, DrawnNode, Flight, FollowerProgress, UserAction } from '../../../shared/trace/types.ts'
 import { hasEdit, isCut, latestTerm, leaderIn, nodeIn } from '../playback/queries.ts'
 import { displayName, hasSuccessor, oldLeader, type Inspected, type Scenario, type ScenarioContext } from './scenario-steps.ts'
@@ -58,7 +59,7 @@ export const LOG_REPAIR: Scenario = {
     {
       text: (context) => context.says.logRepair.guess(leaderName(context), followerName(context)),
       inspect: inspectLeader,
-      until: (context) => lastRequest(context) !== undefined || isDeposed(context),
+      until: (context) => requests(context).length > 0 || isDeposed(context),
     },
     {
       // A message is not known to arrive when it is sent, so the question is about one that the partition drops.
@@ -71,22 +72,22 @@ export const LOG_REPAIR: Scenario = {
         const { question, accepts, deletes, rejects } = context.says.logRepair
         return { text: question(followerName(context)), answers: [accepts, deletes, rejects], right: 2 }
       },
-      inspect: (context) => inspectMessage(lastRequest(context)),
-      until: (context) => lastReply(context, false) !== undefined || isDeposed(context),
+      inspect: (context) => inspectMessage(requests(context).at(-1)),
+      until: (context) => hasRejected(context) || isDeposed(context),
     },
     {
       text: (context) => context.says.logRepair.rejected(followerName(context)),
-      inspect: (context) => inspectMessage(lastReply(context, false)),
+      inspect: (context) => inspectMessage(lastReceived(context)),
       until: (context) => progressOf(context)?.nextIndex === CONFLICT_INDEX || isDeposed(context),
     },
     {
       text: (context) => context.says.logRepair.stepsBack(leaderName(context), followerName(context)),
       inspect: inspectLeader,
-      until: (context) => lastReply(context, true) !== undefined || isDeposed(context),
+      until: (context) => isOverwritten(context) || isDeposed(context),
     },
     {
       text: (context) => context.says.logRepair.overwritten(leaderName(context), followerName(context)),
-      inspect: (context) => inspectMessage(lastReply(context, true)),
+      inspect: (context) => inspectMessage(lastReceived(context)),
       until: (context) => isRepaired(context) || isDeposed(context),
     },
     {
@@ -152,14 +153,21 @@ function sentBetween({ events, began }: ScenarioContext, from: DrawnNode | null,
   )
 }
 
-function lastRequest(context: ScenarioContext): Flight | undefined {
-  return sentBetween(context, oldLeader(context), follower(context)).findLast(({ type }) => type === 'AppendEntries')
+function requests(context: ScenarioContext): readonly Flight[] {
+  return sentBetween(context, oldLeader(context), follower(context)).filter(({ type }) => type === 'AppendEntries')
 }
 
-function lastReply(context: ScenarioContext, success: boolean): Flight | undefined {
-  return sentBetween(context, follower(context), oldLeader(context)).findLast(
-    ({ type, yes }) => type === 'AppendEntriesReply' && yes === success,
-  )
+function lastReceived(context: ScenarioContext): Flight | undefined {
+  const received = new Set(context.events.flatMap((event) => (event.is === 'turn' ? event.heard.map(nameOf) : [])))
+  return requests(context).findLast((request) => received.has(nameOf(request)))
+}
+
+function hasRejected(context: ScenarioContext): boolean {
+  return sentBetween(context, follower(context), oldLeader(context)).some(({ type, yes }) => type === 'AppendEntriesReply' && yes === false)
+}
+
+function isOverwritten(context: ScenarioContext): boolean {
+  return follower(context)?.log.cells.some(({ term }) => term > 1) === true
 }
 
 function inspectMessage(message: Flight | undefined): Inspected | null {

@@ -7,7 +7,6 @@ import { stagesOf, type ReachedStep } from '../../../client/visualizer/practice/
 import { recordPractice, withActions } from '../../../client/visualizer/practice/simulation.ts'
 import { RecordingTimeline } from '../../../client/visualizer/playback/timeline.ts'
 import type { NodeId } from '../../../shared/raft/types.ts'
-import { nameOf } from '../../../shared/trace/message-summary.ts'
 import type { ClusterFrame, Flight, MessageSummary, StepEvent, UserAction } from '../../../shared/trace/types.ts'
 import { begin, settle, startInProcessWorker } from '../practice-in-process.ts'
 
@@ -25,10 +24,7 @@ type Shown = ReachedStep & { readonly frame: ClusterFrame }
 const termsOf = (frame: ClusterFrame, id: NodeId): number[] => nodeIn(frame, id)!.log.cells.map(({ term }) => term)
 const displayed = (id: NodeId): string => id[0]!.toUpperCase() + id.slice(1)
 
-/** The inspected message, as it is drawn in the step's frame. */
-function inspectedMessage({ inspect, frame }: Shown): Flight | undefined {
-  return frame.flights.find((flight) => inspect !== null && 'message' in inspect && nameOf(flight) === nameOf(inspect.message))
-}
+const inspectedMessage = ({ inspect }: Shown): Flight | null => (inspect !== null && 'message' in inspect ? inspect.message : null)
 
 describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through by Next under the %s rules', (rules) => {
   const steps: Shown[] = []
@@ -104,14 +100,16 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
     expect(outcome.outcomeOf).toEqual(steps[2]!.question)
   })
 
-  test('inspects the rejection with its hint', () => {
+  test('inspects the rejected AppendEntries, whose reply has the hint', () => {
     const step = steps[3]!
     expect(step.text).toBe(
       `${Follower}, now a follower, rejects it and keeps its log: its entry 3 has term 1, not 2. The reply names that entry and its term as a hint.`,
     )
     expect(nodeIn(step.frame, follower)).toMatchObject({ role: 'follower', term: 3 })
     expect(receivedBy(step)).toMatchObject([{ fields: { prevLogIndex: 3, prevLogTerm: 2 } }])
-    expect(inspectedMessage(step)).toMatchObject({ from: follower, fields: { success: false, hintIndex: 3, hintTerm: 1 } })
+    expect(inspectedMessage(step)).toMatchObject(receivedBy(step)[0]!)
+    const reply = step.frame.flights.find(({ from, type }) => from === follower && type === 'AppendEntriesReply')
+    expect(reply?.fields).toMatchObject({ success: false, hintIndex: 3, hintTerm: 1 })
   })
 
   test('shows the leader skipping all of term 2 after one rejection', () => {
@@ -131,7 +129,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
     expect(receivedBy(step).at(-1)?.fields).toMatchObject({ prevLogIndex: 1, prevLogTerm: 1 })
     expect(termsOf(steps[4]!.frame, follower)).toEqual([1, 1, 1])
     expect(nodeIn(step.frame, follower)!.log).toEqual(nodeIn(steps[0]!.frame, leader)!.log)
-    expect(inspectedMessage(step)?.fields).toMatchObject({ success: true, matchIndex: 4 })
+    expect(inspectedMessage(step)).toMatchObject({ ...receivedBy(step).at(-1), entries: 3 })
   })
 
   test('ends with the new matchIndex, and the overwritten items as new entries', () => {
@@ -148,7 +146,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
   })
 })
 
-/** The steps reached when the user acts at the start, and the leader at that time. */
+/** The steps reached when the user acts at the start. */
 async function stepsAfter(actionsFor: (leader: NodeId) => readonly UserAction[]): Promise<readonly ReachedStep[]> {
   const { practice, at } = (await findSeed(LOG_REPAIR, 'paper'))!
   const leader = leaderIn(new RecordingTimeline(await recordPractice(practice, at)).frameAt(at))!.id
