@@ -2,18 +2,24 @@
 import type { logRepair as english } from './en.ts'
 
 export const logRepair: typeof english = {
-  conflict: (who) => `${who}は任期1のリーダーでしたが分断されたため、エントリ2と3はコミットされていません。ほかのノードは同じ位置に任期2のエントリを持っています。`,
-  guess: (leader, who) => `${leader}はエントリを3つ持って任期3に当選し、全員が同じものを持つと仮定してnextIndexを4から始めました。${who}は応答していないので、matchIndexは0のままです。`,
+  conflict: (who) =>
+    `${who}は任期1のリーダーでしたが分断されたため、エントリ2と3はコミットされていません。ほかのノードは同じ位置に任期2のエントリを持っています。`,
+  guess: (leader, who) =>
+    `${leader}はエントリを3つ持って任期3に当選し、全員が同じものを持つと仮定してnextIndexを4から始めました。${who}は応答していないので、matchIndexは0のままです。`,
   check: 'AppendEntriesは毎回、nextIndexの直前のエントリを示します。ここではprevLogIndexが3、prevLogTermが2です。',
   mend: '分断を修復してください。',
   question: (who) => `このメッセージが届くと、${who}はどうしますか？`,
   accepts: 'エントリ3があるので受け入れる',
   rejects: '拒否して、ログはそのままにする',
   deletes: 'すぐにエントリ2と3を削除する',
-  rejected: (who) => `フォロワーになった${who}は拒否し、ログはそのままです。エントリ3の任期が2ではなく1だからです。応答は、そのエントリと任期をヒントとして伝えます。`,
-  stepsBack: (leader, who) => `${leader}は${who}のnextIndexを4から2に戻して再送します。論文の基本ルールでは1つずつ戻りますが、ヒントがあるので任期2をまとめて飛ばせます。`,
-  overwritten: (leader, who) => `どちらのログもエントリ1は任期1なので、今度は検査に通ります。${who}は自分のエントリ2以降を削除し、代わりに${leader}のエントリを保存します。`,
+  rejected: (who) =>
+    `フォロワーになった${who}は拒否し、ログはそのままです。エントリ3の任期が2ではなく1だからです。応答は、そのエントリと任期をヒントとして伝えます。`,
+  stepsBack: (leader, who) =>
+    `${leader}は${who}のnextIndexを4から2に戻して再送します。論文の基本ルールでは1つずつ戻りますが、ヒントがあるので任期2をまとめて飛ばせます。`,
+  overwritten: (leader, who) =>
+    `どちらのログもエントリ1は任期1なので、今度は検査に通ります。${who}は自分のエントリ2以降を削除し、代わりに${leader}のエントリを保存します。`,
   matches: (who, index) => `${who}のmatchIndexは${index}になりました。上書きされるのは、コミットされていないエントリだけです。`,
   resent: (who) => `${who}のタブが項目を送り直し、新しいエントリになりました。`,
-  interrupted: (leader) => `${leader}は修復の完了を確認する前にリーダーではなくなりました。新しいリーダーも、同じ方法で各フォロワーのログを検査します。`,
+  interrupted: (leader) =>
+    `${leader}は修復の完了を確認する前にリーダーではなくなりました。新しいリーダーも、同じ方法で各フォロワーのログを検査します。`,
 }
