@@ -31,6 +31,7 @@ import {
   type Scenario,
   type ScenarioContext,
 } from './scenario-steps.ts'
+import { LOG_REPAIR } from './log-repair.ts'
 import { FIGURE_8 } from './figure-8.ts'
 import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
@@ -392,4 +393,13 @@ function wakeButtons({ now, says, name }: ScenarioContext): readonly StepButton[
 }
 
 /** All scenarios, in the recommended order. */
-export const SCENARIOS: readonly Scenario[] = [ELECTION, ONE_EDIT, LEADER_GONE, SPLIT_VOTE, CUT_IN_TWO, FIGURE_8, KEEPER_SCENARIO]
+export const SCENARIOS: readonly Scenario[] = [
+  ELECTION,
+  ONE_EDIT,
+  LEADER_GONE,
+  SPLIT_VOTE,
+  CUT_IN_TWO,
+  LOG_REPAIR,
+  FIGURE_8,
+  KEEPER_SCENARIO,
+]
