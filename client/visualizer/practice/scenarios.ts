@@ -33,6 +33,8 @@ import {
 } from './scenario-steps.ts'
 import { LOG_REPAIR } from './log-repair.ts'
 import { FIGURE_8 } from './figure-8.ts'
+import { MEMBERSHIP } from './membership.ts'
+import { SNAPSHOT } from './snapshot.ts'
 import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 const ELECTION: Scenario = {
@@ -401,5 +403,5 @@ export const SCENARIOS: readonly Scenario[] = [
   CUT_IN_TWO,
   LOG_REPAIR,
   FIGURE_8,
-  KEEPER_SCENARIO,
+  MEMBERSHIP, SNAPSHOT, KEEPER_SCENARIO,
 ]
