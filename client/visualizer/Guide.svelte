@@ -235,7 +235,7 @@
     display: flex;
     align-items: center;
     gap: var(--s2);
-    min-height: 1.75rem;
+    min-height: 1.5rem;
     color: var(--ink-2);
     text-decoration: none;
   }

@@ -1,7 +1,6 @@
 /** Checks the scenarios' questions against what the nodes did, and the verdict on the user's prediction. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { hasEdit, knowsCommitted, leaderIn, nodeIn } from '../../client/visualizer/playback/queries.ts'
-import { namesOf } from '../../client/visualizer/playback/node-names.ts'
 import type { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import type { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
@@ -62,12 +61,9 @@ const CAME_TRUE: { readonly [id in Scenario['id']]?: (outcome: Outcome) => Recor
       return after.term === before.term && after.votedFor !== before.votedFor
     }),
   }),
-  'cut-in-two': ({ timeline, asked, shown }) => {
-    const leaders = asked.nodes.filter(({ role }) => role === 'leader')
-    const committing = leaders.filter(({ id, commitIndex }) => nodeIn(shown, id)!.commitIndex > commitIndex)
-    const name = namesOf(timeline.crew)
-    const only = leaders.map((leader) => [`Only ${name(leader.id)}`, committing.length === 1 && committing[0] === leader] as const)
-    return { Both: committing.length === 2, ...Object.fromEntries(only) }
+  'cut-in-two': ({ shown }) => {
+    const count = shown.nodes.filter(({ role }) => role === 'leader').length
+    return { None: count === 0, One: count === 1, Two: count === 2 }
   },
   'kept-list': ({ shown }) => {
     const [isAgreed, asleep] = [shown.edits[0]!.agreed, shown.nodes.filter(({ state }) => state === 'paused').length]

@@ -227,6 +227,10 @@ const CUT_IN_TWO: Scenario = {
     {
       text: (context) =>
         context.says.cutInTwo.silence(context.says.list(sidesOf(context)[1].map(context.name)), displayName(context, oldLeader(context))),
+      question: ({ says }) => {
+        const { text, none, one, two } = says.questions.cutInTwo
+        return { text, answers: [none, one, two], right: 2 }
+      },
       until: (context) => (oldLeader(context)?.role === 'leader' && hasSuccessor(context)) || isHealed(context),
     },
     {
@@ -237,11 +241,6 @@ const CUT_IN_TWO: Scenario = {
           deeds: [...addButton(context, 'Rope', leaderIn(context.now)).deeds, ...addButton(context, 'Kite', oldLeader(context)).deeds],
         },
       ],
-      question: (context) => {
-        const { text, only, both } = context.says.questions.cutInTwo
-        const leaders = [oldLeader(context), leaderIn(context.now)].map((leader) => only(displayName(context, leader)))
-        return { text, answers: [both, ...leaders], right: 2 }
-      },
       until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
     },
     {

@@ -8,6 +8,6 @@ export const questions: typeof english = {
   oneEdit: { text: (who) => `كم تأكيدًا من التابعين يجب أن يصل إلى ${who}؟`, one: 'واحد', two: 'اثنان', all: 'الأربعة كلهم' },
   leaderGone: { text: (who) => `ما دور ${who} بعد العودة؟`, leads: 'قائد من جديد', campaigns: 'مرشح', follows: 'تابع' },
   splitVote: { text: 'ما الذي ينهي التعادل؟', newTerm: 'فترة جديدة', changedVote: 'تغيير صوت' },
-  cutInTwo: { text: 'أي قائد يستطيع اعتماد عنصره؟', only: (who) => `${who} فقط`, both: 'كلاهما' },
+  cutInTwo: { text: 'كم قائدًا سيكون بعد ذلك؟', none: 'لا أحد', one: 'واحد', two: 'اثنان' },
   keptList: { text: 'متى يُتفق عليه؟', atOnce: 'فورًا', later: 'عندما يستيقظ هاتف آخر' },
 }

@@ -8,6 +8,6 @@ export const questions: typeof english = {
   oneEdit: { text: (who) => `Wie viele Follower müssen ihn ${who} bestätigen?`, one: 'Einer', two: 'Zwei', all: 'Alle vier' },
   leaderGone: { text: (who) => `Was wird ${who} dann tun?`, leads: 'Wieder führen', campaigns: 'Kandidieren', follows: 'Folgen' },
   splitVote: { text: 'Was beendet das Patt?', newTerm: 'Ein neuer Term', changedVote: 'Eine geänderte Stimme' },
-  cutInTwo: { text: 'Welcher Leader kann committen?', only: (who) => `Nur ${who}`, both: 'Beide' },
+  cutInTwo: { text: 'Wie viele Leader gibt es danach?', none: 'Keinen', one: 'Einen', two: 'Zwei' },
   keptList: { text: 'Wann wird er bestätigt?', atOnce: 'Sofort', later: 'Wenn noch ein Handy aufwacht' },
 }

@@ -7,6 +7,6 @@ export const questions = {
   oneEdit: { text: (who: string) => `How many followers must confirm it to ${who}?`, one: 'One', two: 'Two', all: 'All four' },
   leaderGone: { text: (who: string) => `What will ${who} do then?`, leads: 'Lead again', campaigns: 'Campaign', follows: 'Follow' },
   splitVote: { text: 'What ends the tie?', newTerm: 'A new term', changedVote: 'A changed vote' },
-  cutInTwo: { text: 'Which leader can commit its item?', only: (who: string) => `Only ${who}`, both: 'Both' },
+  cutInTwo: { text: 'How many leaders will there be?', none: 'None', one: 'One', two: 'Two' },
   keptList: { text: 'When will it be agreed?', atOnce: 'Right away', later: 'Once another phone wakes' },
 }

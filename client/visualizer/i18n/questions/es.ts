@@ -8,6 +8,6 @@ export const questions: typeof english = {
   oneEdit: { text: (who) => `¿Cuántos seguidores deben confirmarlo a ${who}?`, one: 'Uno', two: 'Dos', all: 'Los cuatro' },
   leaderGone: { text: (who) => `¿Qué hará ${who} entonces?`, leads: 'Liderar', campaigns: 'Presentarse', follows: 'Seguir al líder' },
   splitVote: { text: '¿Qué deshace el empate?', newTerm: 'Un mandato nuevo', changedVote: 'Un cambio de voto' },
-  cutInTwo: { text: '¿Qué líder puede comprometer su elemento?', only: (who) => `Solo ${who}`, both: 'Ambos' },
+  cutInTwo: { text: '¿Cuántos líderes habrá después?', none: 'Ninguno', one: 'Uno', two: 'Dos' },
   keptList: { text: '¿Cuándo quedará acordado?', atOnce: 'Enseguida', later: 'Al despertar otro teléfono' },
 }

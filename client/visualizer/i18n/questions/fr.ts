@@ -8,6 +8,6 @@ export const questions: typeof english = {
   oneEdit: { text: (who) => `Combien de suiveurs doivent le confirmer à ${who} ?`, one: 'Un', two: 'Deux', all: 'Les quatre' },
   leaderGone: { text: (who) => `Que fera alors ${who} ?`, leads: 'Diriger', campaigns: 'Se présenter', follows: 'Suivre' },
   splitVote: { text: 'Qu’est-ce qui les départage ?', newTerm: 'Un nouveau mandat', changedVote: 'Un vote modifié' },
-  cutInTwo: { text: 'Quel leader peut valider son élément ?', only: (who) => `Seulement ${who}`, both: 'Les deux' },
+  cutInTwo: { text: 'Combien y aura-t-il de leaders ?', none: 'Aucun', one: 'Un', two: 'Deux' },
   keptList: { text: 'Quand sera-t-il validé ?', atOnce: 'Aussitôt', later: 'Au réveil d’un autre téléphone' },
 }

@@ -8,6 +8,6 @@ export const questions: typeof english = {
   oneEdit: { text: (who) => `${who}にはフォロワーの確認がいくつ必要ですか？`, one: '1つ', two: '2つ', all: '4つすべて' },
   leaderGone: { text: (who) => `戻った${who}はどうしますか？`, leads: '再び率いる', campaigns: '立候補する', follows: '従う' },
   splitVote: { text: '何で決着がつきますか？', newTerm: '新しい任期', changedVote: '票の変更' },
-  cutInTwo: { text: 'コミットできるのはどのリーダーですか？', only: (who) => `${who}だけ`, both: '両方' },
+  cutInTwo: { text: 'その後、リーダーは何人になりますか？', none: '0人', one: '1人', two: '2人' },
   keptList: { text: 'いつ合意されますか？', atOnce: 'すぐに', later: '別のスマホが起きてから' },
 }
