@@ -158,7 +158,8 @@ function snapshotReason(delivery: Delivery): Reason {
     const isReplaced = step.after.log.cells.length === 0 && index > (lastIndexIn(node.log) ?? Infinity)
     return isReplaced ? { is: 'snapshot-installed', lastIncludedIndex: index } : UNKNOWN
   }
-  if (lastIncludedIndex <= node.commitIndex || termIn(node.log, lastIncludedIndex) === lastIncludedTerm) return { is: 'snapshot-not-needed' }
+  if (lastIncludedIndex <= node.commitIndex || termIn(node.log, lastIncludedIndex) === lastIncludedTerm)
+    return { is: 'snapshot-not-needed' }
   return step.after.commitIndex >= lastIncludedIndex ? { is: 'snapshot-installed', lastIncludedIndex } : UNKNOWN
 }
 
@@ -240,10 +241,13 @@ function nodeAfter({ message, fields, node: before, step }: Delivery, reason: Re
     ...(isFromLeader && { role: 'follower', leader: from }),
   }
   const withProgress = (change: { readonly nextIndex: Index } | { readonly matchIndex: Index }): DrawnNode =>
-    node.progress === undefined ? node : { ...node, progress: node.progress.map((one) => (one.node === from ? { ...one, ...change } : one)) }
+    node.progress === undefined
+      ? node
+      : { ...node, progress: node.progress.map((one) => (one.node === from ? { ...one, ...change } : one)) }
   if (reason.is === 'granted' && isVoteRequest) return { ...node, role: 'follower', votedFor: from }
   if (reason.is === 'vote-counted') return { ...node, votes: [...node.votes, from] }
-  if (reason.is === 'majority' && isPreVote(message)) return { ...node, role: 'candidate', term: node.term + 1, votedFor: node.id, votes: [] }
+  if (reason.is === 'majority' && isPreVote(message))
+    return { ...node, role: 'candidate', term: node.term + 1, votedFor: node.id, votes: [] }
   if (reason.is === 'majority') return { ...node, role: 'leader', leader: node.id }
   if (reason.is === 'stepped-back') return withProgress({ nextIndex: reason.nextIndex })
   if (reason.is === 'matched' || reason.is === 'earlier-term') return withProgress({ matchIndex: reason.matchIndex })
@@ -253,7 +257,8 @@ function nodeAfter({ message, fields, node: before, step }: Delivery, reason: Re
   }
   if (reason.is !== 'appended' && reason.is !== 'overwrote') return node
   const { log } = step.after
-  const added = fields.entries?.filter(({ index }) => index >= reason.from) ?? log.cells.slice(reason.from - log.first, reason.to + 1 - log.first)
+  const added =
+    fields.entries?.filter(({ index }) => index >= reason.from) ?? log.cells.slice(reason.from - log.first, reason.to + 1 - log.first)
   const cells = [...node.log.cells.slice(0, reason.from - node.log.first), ...added]
   return { ...node, log: node.log.first + cells.length - 1 === reason.to ? { first: node.log.first, cells } : UNKNOWN_LOG }
 }

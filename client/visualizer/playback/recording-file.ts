@@ -198,7 +198,10 @@ const FRAME = v.strictObject({
 
 const RECORDING: v.GenericSchema<unknown, Recording> = v.strictObject({
   // Version 2 only adds optional fields, so both have the same form once they are read.
-  version: v.pipe(v.picklist([1, 2]), v.transform(() => 1 as const)),
+  version: v.pipe(
+    v.picklist([1, 2]),
+    v.transform(() => 1 as const),
+  ),
   crew: listOf(v.strictObject({ node: id, person: id, name: id }), NODES_MAX),
   from: FRAME,
   events: v.pipe(

@@ -34,7 +34,7 @@ export class DetailedRecorder extends Recorder {
       summaries.map((summary, k) => ({ ...summary, fields: this.#fieldsOf(messages[k]!) }))
     const now = { ...step.now, ...details }
     const detailed: StepEvent = { ...step, heard: withFields(step.heard, heard), said: withFields(step.said, said), now }
-    return events.with(-1, detailed)
+    return [...events.slice(0, -1), detailed]
   }
 
   detailsOf({ lastApplied, snapshot, role }: RaftNode): NodeDetails {

@@ -57,8 +57,14 @@ function practiceOf(seed: number): Practice {
       [{ do: 'cut', some: [node], others: [other] }, { do: 'mend' }],
       [{ do: 'lose', share: 0.4 }, { do: 'mend' }],
       [{ do: 'slow', node, by: 120 }, { do: 'mend' }],
-      [{ do: 'pause', node }, { do: 'resume', node }],
-      [{ do: 'crash', node }, { do: 'open', node }],
+      [
+        { do: 'pause', node },
+        { do: 'resume', node },
+      ],
+      [
+        { do: 'crash', node },
+        { do: 'open', node },
+      ],
     ])
     deeds.push({ at, deed: fault })
     for (const [k, id] of ids.entries()) deeds.push({ at: at + 5 + 30 * k, deed: { do: 'add', node: id, text: `Item ${at} ${k}` } })
@@ -181,7 +187,9 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
     case 'no-entry':
       return isAppend && isRejected && before.log.lastIndex < message.prevLogIndex && drawn(before.log.lastIndex) === reason.lastLogIndex
     case 'other-term':
-      return isAppend && isRejected && before.log.termAt(reason.prevLogIndex + HIDDEN) === reason.term && reason.term !== message.prevLogTerm
+      return (
+        isAppend && isRejected && before.log.termAt(reason.prevLogIndex + HIDDEN) === reason.term && reason.term !== message.prevLogTerm
+      )
     case 'heartbeat':
       return isAppend && !isRejected && message.entries.length === 0
     case 'had-entries':
@@ -208,7 +216,9 @@ function isTrue(reason: Reason, { message, before, after, end, reply }: Handled)
     case 'vote-counted':
       return reason.votes === votesIn(after) && reason.needed === needed && reason.votes < needed
     case 'majority':
-      return votesIn(before) === needed - 1 && reason.votes === needed && (end.role.name === 'leader' || after.currentTerm > before.currentTerm)
+      return (
+        votesIn(before) === needed - 1 && reason.votes === needed && (end.role.name === 'leader' || after.currentTerm > before.currentTerm)
+      )
     case 'matched':
       return isAck && known !== undefined && drawn(known.matchIndex) >= reason.matchIndex
     case 'confirmed':
@@ -257,7 +267,6 @@ function checkReasons(which: 'timeline' | 'plain', checked: readonly Run[]): Rea
       if (!isRight) wrong.push(`run ${k} at ${flight.arrives}: ${nameOf(flight)}: ${JSON.stringify(reason)}`)
     }
   }
-  console.log(which, JSON.stringify([...counts]), wrong.length)
   expect(wrong.slice(0, 20)).toEqual([])
   return counts
 }
@@ -313,7 +322,10 @@ test('a message has no reason before it arrives', () => {
 
 test('a file with fields has version 2 and keeps them; a file without has version 1, which released builds open', () => {
   const { timeline, plain } = runs[2]!
-  for (const [{ recording }, version] of [[timeline, 2], [plain, 1]] as const) {
+  for (const [{ recording }, version] of [
+    [timeline, 2],
+    [plain, 1],
+  ] as const) {
     const text = writeRecording(recording)
     expect(JSON.parse(text)).toMatchObject({ version })
     expect(readRecording(text)).toEqual({ ok: true, recording })
