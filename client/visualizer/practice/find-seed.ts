@@ -78,7 +78,11 @@ async function frameOfCue(simulation: PracticeSimulation, from: Millis, cue: Cue
 }
 
 /** The first frame at or after `from` for which `holds` is true. Null if there is none in time. */
-async function firstFrame(simulation: PracticeSimulation, from: Millis, holds: (frame: ClusterFrame) => boolean): Promise<ClusterFrame | null> {
+async function firstFrame(
+  simulation: PracticeSimulation,
+  from: Millis,
+  holds: (frame: ClusterFrame) => boolean,
+): Promise<ClusterFrame | null> {
   const { timeline } = simulation
   for (let since = from; since < from + CUE_TIMEOUT_MS; since += CHECK_MS) {
     await simulation.runTo(since + CHECK_MS)
