@@ -173,9 +173,11 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
 
     const told = sentences.join(' ')
     expect(told).toContain(`${leaderName} takes a snapshot up to entry 4.`)
-    expect(told).toContain(
-      `${leaderName} asks how much of its snapshot ${who} already has. ${leaderName} sends its snapshot to ${who}. ${who} installs the snapshot up to entry 4.`,
-    )
+    expect(told.match(/\w+ (asks how much|sends its snapshot|installs)[^.]*\./g)).toEqual([
+      `${leaderName} asks how much of its snapshot ${who} already has.`,
+      `${leaderName} sends its snapshot to ${who}.`,
+      `${who} installs the snapshot up to entry 4.`,
+    ])
   })
 })
 
