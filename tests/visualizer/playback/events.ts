@@ -5,6 +5,6 @@ import type { ClusterFrame, NodeView } from '../../../shared/trace/types.ts'
 export function drawnIn({ nodes }: ClusterFrame, id: NodeId): NodeView | null {
   const node = nodes.find((one) => one.id === id)
   if (node === undefined) return null
-  const { role, term, votedFor, leader, votes, deadline, log, commitIndex, voters } = node
-  return { role, term, votedFor, leader, votes, deadline, log, commitIndex, voters }
+  const { id: _id, timerSince: _timerSince, state: _state, ...view } = node
+  return view
 }
