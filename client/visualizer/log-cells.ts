@@ -36,7 +36,8 @@ export function stripOf({ log, commitIndex, snapshotIndex = 0 }: DrawnNode, widt
   const firstShown = log.cells.findIndex(({ term }) => term > 0)
   let from = firstShown < 0 ? log.cells.length : firstShown
   const fitsEntirely = log.first + from <= 1 && lengthOf(drawnFrom(log, from, commitIndex)) <= width
-  const spaceAfter = (early: Index): number => (fitsEntirely ? width : width - (early > 0 && early <= snapshotIndex ? SNAPSHOT : EARLY) - GAP)
+  const spaceAfter = (early: Index): number =>
+    fitsEntirely ? width : width - (early > 0 && early <= snapshotIndex ? SNAPSHOT : EARLY) - GAP
   while (lengthOf(drawnFrom(log, from, commitIndex)) > spaceAfter(log.first + from - 1) && from < log.cells.length) from++
   const early = log.first + from - 1
   const [left, snapshot] = [spaceAfter(early), early <= snapshotIndex ? early : null]

@@ -120,7 +120,11 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
     expect(acknowledged(walked, leader, lastIndex(leaderAt(removed))).atCommit).toHaveLength(2)
     const changes = walked.turns.filter(({ node, now }) => node === leader && now.log !== undefined)
     const states = changes.map(({ at }) => nodeIn(timeline.frameAt(at), leader)!)
-    expect(states.map((one) => [one.voters.length, lastIndex(one) - one.commitIndex])).toEqual([[3, 1], [4, 1], [3, 1]])
+    expect(states.map((one) => [one.voters.length, lastIndex(one) - one.commitIndex])).toEqual([
+      [3, 1],
+      [4, 1],
+      [3, 1],
+    ])
 
     expect(sentences.join(' ').match(/\w+ (opens|restarts|appends)[^.]*\./g)).toEqual([
       'Dov opens the list for the first time.',

@@ -2,19 +2,25 @@
 import type { snapshot as english } from './en.ts'
 
 export const snapshot: typeof english = {
-  crash: (who) => `Ein Log kann nicht ewig wachsen, also verwerfen Knoten alte Einträge. Und wenn ein anderer sie noch braucht? Lass ${who} abstürzen.`,
-  away: (who, index) => `${who} ist weg, das Log dort endet bei Eintrag ${index}. Füge etwas hinzu, bis der Leader sein Log kürzt. Das geschieht hier viel früher als in echten Tabs.`,
+  crash: (who) =>
+    `Ein Log kann nicht ewig wachsen, also verwerfen Knoten alte Einträge. Und wenn ein anderer sie noch braucht? Lass ${who} abstürzen.`,
+  away: (who, index) =>
+    `${who} ist weg, das Log dort endet bei Eintrag ${index}. Füge etwas hinzu, bis der Leader sein Log kürzt. Das geschieht hier viel früher als in echten Tabs.`,
   addButton: 'Dreimal hinzufügen',
-  compacted: (leader, index) => `${leader} hat alle Einträge bis ${index} durch einen Snapshot ersetzt: die Liste, wie sie danach war. Füge noch etwas hinzu.`,
-  restart: (who, needed, leader, first) => `${who} braucht als Nächstes Eintrag ${needed}, aber das Log von ${leader} beginnt jetzt bei ${first}. Hol ${who} zurück.`,
+  compacted: (leader, index) =>
+    `${leader} hat alle Einträge bis ${index} durch einen Snapshot ersetzt: die Liste, wie sie danach war. Füge noch etwas hinzu.`,
+  restart: (who, needed, leader, first) =>
+    `${who} braucht als Nächstes Eintrag ${needed}, aber das Log von ${leader} beginnt jetzt bei ${first}. Hol ${who} zurück.`,
   question: (who) => `Wie holt ${who} auf?`,
   answers: {
-  entries: 'Eintrag für Eintrag',
-  nothing: 'Gar nicht',
-  snapshot: 'Snapshot, dann Einträge',
+    entries: 'Eintrag für Eintrag',
+    nothing: 'Gar nicht',
+    snapshot: 'Snapshot, dann Einträge',
   },
-  sends: (leader, index) => `${leader} kann verworfene Einträge nicht senden und sendet deshalb InstallSnapshot. Der Snapshot steht für alle Einträge bis lastIncludedIndex, ${index}.`,
-  installed: (who, index) => `${who} hat Log und Liste durch den Snapshot ersetzt. Der commitIndex springt auf ${index}, denn ein Snapshot enthält nur committete Einträge.`,
+  sends: (leader, index) =>
+    `${leader} kann verworfene Einträge nicht senden und sendet deshalb InstallSnapshot. Der Snapshot steht für alle Einträge bis lastIncludedIndex, ${index}.`,
+  installed: (who, index) =>
+    `${who} hat Log und Liste durch den Snapshot ersetzt. Der commitIndex springt auf ${index}, denn ein Snapshot enthält nur committete Einträge.`,
   caughtUp: (who) => `${who} hat aufgeholt. Einträge nach dem Snapshot kommen in gewöhnlichen AppendEntries-Nachrichten.`,
   catchesUp: (who) => `${who} ist zurück, und das Log des Leaders hat noch, was als Nächstes fehlt.`,
   notNeeded: (who) => `${who} hat ohne Snapshot aufgeholt. Drück auf den Namen des Szenarios, um neu zu beginnen.`,

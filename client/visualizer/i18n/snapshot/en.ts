@@ -2,18 +2,23 @@
 
 export const snapshot = {
   crash: (who: string) => `A log cannot grow forever, so nodes discard old entries. What if another node still needs them? Crash ${who}.`,
-  away: (who: string, index: number) => `${who} is away, and its log ends at entry ${index}. Add items until the leader compacts its log, which happens far sooner here than in real tabs.`,
+  away: (who: string, index: number) =>
+    `${who} is away, and its log ends at entry ${index}. Add items until the leader compacts its log, which happens far sooner here than in real tabs.`,
   addButton: 'Add three items',
-  compacted: (leader: string, index: number) => `${leader} has replaced all entries up to ${index} with a snapshot: the list as it was after them. Add one more item.`,
-  restart: (who: string, needed: number, leader: string, first: number) => `${who} needs entry ${needed} next, but ${leader}’s log now begins at entry ${first}. Bring ${who} back.`,
+  compacted: (leader: string, index: number) =>
+    `${leader} has replaced all entries up to ${index} with a snapshot: the list as it was after them. Add one more item.`,
+  restart: (who: string, needed: number, leader: string, first: number) =>
+    `${who} needs entry ${needed} next, but ${leader}’s log now begins at entry ${first}. Bring ${who} back.`,
   question: (who: string) => `How does ${who} catch up?`,
   answers: {
-  entries: 'Entry by entry',
-  nothing: 'It cannot',
-  snapshot: 'Snapshot, then entries',
+    entries: 'Entry by entry',
+    nothing: 'It cannot',
+    snapshot: 'Snapshot, then entries',
   },
-  sends: (leader: string, index: number) => `${leader} cannot send entries that it has discarded, so it sends InstallSnapshot. The snapshot stands for all entries up to lastIncludedIndex, ${index}.`,
-  installed: (who: string, index: number) => `${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to ${index}, because a snapshot holds only committed entries.`,
+  sends: (leader: string, index: number) =>
+    `${leader} cannot send entries that it has discarded, so it sends InstallSnapshot. The snapshot stands for all entries up to lastIncludedIndex, ${index}.`,
+  installed: (who: string, index: number) =>
+    `${who} has replaced its log and its list with the snapshot. Its commitIndex jumps to ${index}, because a snapshot holds only committed entries.`,
   caughtUp: (who: string) => `${who} has caught up. Entries after the snapshot reach it in ordinary AppendEntries messages.`,
   catchesUp: (who: string) => `${who} is back, and the leader’s log still has what it needs next.`,
   notNeeded: (who: string) => `${who} has caught up without a snapshot. Press the scenario’s name to start over.`,

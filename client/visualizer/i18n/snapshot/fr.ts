@@ -2,20 +2,27 @@
 import type { snapshot as english } from './en.ts'
 
 export const snapshot: typeof english = {
-  crash: (who) => `Un journal ne peut pas grandir sans fin : les nœuds suppriment les anciennes entrées. Et si un autre en a encore besoin ? Faites planter ${who}.`,
-  away: (who, index) => `${who} n’est plus là, et son journal s’arrête à l’entrée ${index}. Ajoutez des éléments jusqu’à ce que le leader compacte son journal, bien plus tôt ici que dans de vrais onglets.`,
+  crash: (who) =>
+    `Un journal ne peut pas grandir sans fin : les nœuds suppriment les anciennes entrées. Et si un autre en a encore besoin ? Faites planter ${who}.`,
+  away: (who, index) =>
+    `${who} n’est plus là, et son journal s’arrête à l’entrée ${index}. Ajoutez des éléments jusqu’à ce que le leader compacte son journal, bien plus tôt ici que dans de vrais onglets.`,
   addButton: 'Ajouter trois éléments',
-  compacted: (leader, index) => `${leader} a remplacé toutes les entrées jusqu’à ${index} par un instantané : la liste telle qu’elle était après elles. Ajoutez encore un élément.`,
-  restart: (who, needed, leader, first) => `${who} a besoin de l’entrée ${needed}, mais le journal de ${leader} commence à l’entrée ${first}. Faites revenir ${who}.`,
+  compacted: (leader, index) =>
+    `${leader} a remplacé toutes les entrées jusqu’à ${index} par un instantané : la liste telle qu’elle était après elles. Ajoutez encore un élément.`,
+  restart: (who, needed, leader, first) =>
+    `${who} a besoin de l’entrée ${needed}, mais le journal de ${leader} commence à l’entrée ${first}. Faites revenir ${who}.`,
   question: (who) => `Comment ${who} rattrape son retard ?`,
   answers: {
-  entries: 'Entrée par entrée',
-  nothing: 'C’est impossible',
-  snapshot: 'Instantané, puis entrées',
+    entries: 'Entrée par entrée',
+    nothing: 'C’est impossible',
+    snapshot: 'Instantané, puis entrées',
   },
-  sends: (leader, index) => `${leader} ne peut pas envoyer des entrées supprimées, et envoie donc InstallSnapshot. L’instantané remplace toutes les entrées jusqu’à lastIncludedIndex, ${index}.`,
-  installed: (who, index) => `${who} a remplacé son journal et sa liste par l’instantané. Son commitIndex passe à ${index}, car un instantané ne contient que des entrées validées.`,
-  caughtUp: (who) => `${who} a rattrapé son retard. Les entrées qui suivent l’instantané lui parviennent par des messages AppendEntries ordinaires.`,
+  sends: (leader, index) =>
+    `${leader} ne peut pas envoyer des entrées supprimées, et envoie donc InstallSnapshot. L’instantané remplace toutes les entrées jusqu’à lastIncludedIndex, ${index}.`,
+  installed: (who, index) =>
+    `${who} a remplacé son journal et sa liste par l’instantané. Son commitIndex passe à ${index}, car un instantané ne contient que des entrées validées.`,
+  caughtUp: (who) =>
+    `${who} a rattrapé son retard. Les entrées qui suivent l’instantané lui parviennent par des messages AppendEntries ordinaires.`,
   catchesUp: (who) => `${who} est de retour, et le journal du leader contient encore la suite qu’il lui faut.`,
   notNeeded: (who) => `${who} a rattrapé son retard sans instantané. Appuyez sur le nom du scénario pour recommencer.`,
 
