@@ -1,13 +1,13 @@
 <script lang="ts">
   /**
-   * The cluster diagram: nodes drawn as boats, their links, and the messages in flight. Nodes are buttons that select a target for the
-   * tools.
+   * The cluster diagram: nodes drawn as boats, their links, and the messages in flight. Nodes and messages can be selected, for the
+   * inspector and the tools.
    */
   import { cubicOut } from 'svelte/easing'
   import { prefersReducedMotion, Tween } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
   import { namesOf } from './playback/node-names.ts'
-  import type { ClusterFrame, Participant } from '../../shared/trace/types.ts'
+  import type { ClusterFrame, Flight, Participant } from '../../shared/trace/types.ts'
   import UserText from '../ui/components/UserText.svelte'
   import { labelOfTab } from '../ui/messages/cluster.ts'
   import { isLargeCluster, largeClusterPlaces, largeClusterRadius, largeClusterSides } from './large-cluster.ts'
@@ -24,13 +24,18 @@
     crew: readonly Participant[]
     frame: ClusterFrame
     moving: boolean
-    /** The selected nodes. Null disables selection. */
-    chosen: ReadonlySet<NodeId> | null
+    /** The selected nodes. */
+    chosen: ReadonlySet<NodeId>
+    /** The selected message. */
+    message: Flight | null
     /** This tab's node, or null if it is not in the diagram. */
     own: NodeId | null
     onchoose: (node: NodeId) => void
+    /** Called when a press on a message begins. */
+    onpress: () => void
+    onmessage: (flight: Flight) => void
   }
-  let { crew, frame, moving, chosen, own, onchoose }: Props = $props()
+  let { crew, frame, moving, chosen, message, own, onchoose, onpress, onmessage }: Props = $props()
 
   const id = $props.id()
   const ANIMATION_MS = 400
@@ -101,6 +106,8 @@
         <line class="way {is}" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
       {/each}
     </svg>
+    <!-- Below the nodes, so that a message's touch target never covers a node. -->
+    <Messages {frame} {placeOf} {room} {radius} selected={message} {onpress} onselect={onmessage} />
     {#each frame.nodes as node (node.id)}
       <MeshNode
         {node}
@@ -116,11 +123,10 @@
         {crowded}
         onsize={(size) => (sizes[node.id] = size)}
         {moving}
-        chosen={chosen?.has(node.id) ?? null}
+        chosen={chosen.has(node.id)}
         onchoose={() => onchoose(node.id)}
       />
     {/each}
-    <Messages {frame} {placeOf} {room} {radius} />
   {/if}
 </div>
 

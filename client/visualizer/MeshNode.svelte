@@ -31,8 +31,8 @@
     onsize: (size: Space) => void
     /** Playback is animating. */
     moving: boolean
-    /** Whether the node is selected. Null if selection is disabled. */
-    chosen: boolean | null
+    /** Whether the node is selected. */
+    chosen: boolean
     onchoose: () => void
   }
   let {
@@ -95,8 +95,7 @@
   class:crowded
   data-node={node.id}
   data-role={node.state === 'up' ? node.role : node.state}
-  disabled={chosen === null}
-  aria-pressed={chosen ?? undefined}
+  aria-pressed={chosen}
   aria-labelledby={id}
   style:left="{place.x}px"
   style:top="{place.y}px"
@@ -161,9 +160,6 @@
     color: var(--ink);
     cursor: pointer;
   }
-  .node:disabled {
-    cursor: default;
-  }
   .node:focus-visible {
     outline: none;
   }
@@ -177,6 +173,8 @@
     left: 50%;
     top: 50%;
     translate: -50% -50%;
+    /* The drawing is larger than the button, and would cover the messages beside it. */
+    pointer-events: none;
   }
   .ship {
     margin-top: -1px;
@@ -189,7 +187,7 @@
     stroke: var(--follower);
     stroke-width: 1.5;
   }
-  .node:not(:disabled):hover .buoy {
+  .node:hover .buoy {
     fill: var(--accent-tint);
   }
   :is(.leader, .old) .buoy {

@@ -1,12 +1,13 @@
 <script lang="ts">
   /**
    * Draws the messages in flight. Requests are filled, responses hollow, vote messages triangles, and edits forwarded to the leader
-   * squares. With reduced motion, a message stands still at the end of a line from its sender.
+   * squares. With reduced motion, a message stands still at the end of a line from its sender. A pointer can select a message; the
+   * keyboard uses the inspector's list.
    */
   import { prefersReducedMotion } from 'svelte/motion'
   import type { NodeId } from '../../shared/raft/types.ts'
-  import { nameOf } from '../../shared/trace/message-summary.ts'
   import type { Flight, ClusterFrame } from '../../shared/trace/types.ts'
+  import { flightKey } from './inspector/flights.ts'
   import type { Place, Space } from './layout.ts'
   import { kindOf, type MessageKind } from './messages.ts'
 
@@ -15,8 +16,12 @@
     placeOf: (id: NodeId) => Place
     room: Space
     radius: number
+    selected: Flight | null
+    /** Called when a press on a message begins. Playback must pause, or the message moves away before the click. */
+    onpress: () => void
+    onselect: (flight: Flight) => void
   }
-  let { frame, placeOf, room, radius }: Props = $props()
+  let { frame, placeOf, room, radius, selected, onpress, onselect }: Props = $props()
 
   /** The fraction of its path that a lost message travels before it disappears, and the time that takes. */
   const LOST = { share: 0.45, ms: 20 }
@@ -24,7 +29,11 @@
   /** A message's fixed position under reduced motion. Past the midpoint, so that a request and its response do not overlap. */
   const STILL = 0.72
 
+  /** The radius of a message's touch target, in px. */
+  const TARGET_PX = 22
+
   interface Drawn {
+    readonly flight: Flight
     readonly key: string
     readonly from: Place
     readonly is: MessageKind
@@ -50,7 +59,8 @@
     const pointAt = (share: number): Place => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share })
     const passed = prefersReducedMotion.current ? (flight.arrives === null ? LOST.share : STILL) : progressOf(flight, at)
     return {
-      key: `${nameOf(flight)} ${flight.left}`,
+      flight,
+      key: flightKey(flight),
       is: kindOf(flight),
       from: pointAt(rim),
       ...pointAt(rim + (1 - 2 * rim) * passed),
@@ -63,10 +73,20 @@
     if (arrives === null) return Math.min(LOST.share, (at - left) / LOST.ms)
     return arrives <= left ? 1 : Math.min(1, Math.max(0, (at - left) / (arrives - left)))
   }
+
+  /** Targets overlap where messages leave a node together, so a click selects the nearest message, not the topmost. */
+  function selectNearest({ currentTarget, clientX, clientY }: MouseEvent & { currentTarget: Element }): void {
+    const { left, top } = currentTarget.getBoundingClientRect()
+    const distance = ({ x, y }: Drawn): number => Math.hypot(left + x - clientX, top + y - clientY)
+    const [nearest] = drawn.toSorted((a, b) => distance(a) - distance(b))
+    if (nearest !== undefined) onselect(nearest.flight)
+  }
 </script>
 
-<svg viewBox="0 0 {room.width} {room.height}" aria-hidden="true">
+<svg viewBox="0 0 {room.width} {room.height}" aria-hidden="true" onpointerdown={onpress} onclick={selectNearest}>
   {#each drawn as { key, is, from, x, y, turn, lost } (key)}
+    <circle class="target" cx={x} cy={y} r={TARGET_PX} />
+    {#if selected !== null && key === flightKey(selected)}<circle class="mark" cx={x} cy={y} r="12" />{/if}
     {#if prefersReducedMotion.current}<line class="from {is}" x1={from.x} y1={from.y} x2={x} y2={y} />{/if}
     {#if lost}
       <path class="lost" d="M-5-5 5 5M5-5-5 5" transform="translate({x} {y})" />
@@ -88,6 +108,17 @@
     height: 100%;
     overflow: visible;
     pointer-events: none;
+  }
+  svg .target {
+    fill: none;
+    stroke: none;
+    pointer-events: all;
+    cursor: pointer;
+  }
+  .mark {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 2;
   }
   .entries,
   .beat {

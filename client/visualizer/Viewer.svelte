@@ -4,18 +4,24 @@
    * `place`: `window` fills the space below the masthead, with `guide` beside the diagram. `panel` is one column beside a list.
    * `onnext`: overrides stepping to the next sentence.
    * `onactions`: called when the user applies a tool to the selected nodes. Without it there is no toolbar.
-   * The arrow keys, Space, Home and End work everywhere in a window, and in a panel while it has the focus.
+   * `inspect`: what the current scenario step shows in the inspector.
+   * Escape clears the selection. It, the arrow keys, Space, Home and End work everywhere in a window, and in a panel while it has the focus.
    */
-  import type { Snippet } from 'svelte'
+  import { tick, untrack, type Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
-  import { SvelteSet } from 'svelte/reactivity'
   import type { NodeId } from '../../shared/raft/types.ts'
   import type { UserAction } from '../../shared/trace/types.ts'
   import Background from './Background.svelte'
-  import { stepFor } from './keys.ts'
+  import Inspector from './inspector/Inspector.svelte'
+  import MessagesButton from './inspector/MessagesButton.svelte'
+  import { Selection, type Subject } from './inspector/selection.svelte.ts'
+  import { INSPECTOR } from './inspector/texts.ts'
+  import type { Inspected } from './practice/scenario-steps.ts'
+  import { isEscape, stepFor } from './keys.ts'
   import Legend from './Legend.svelte'
   import Logs from './Logs.svelte'
   import Mesh from './Mesh.svelte'
+  import { namesOf } from './playback/node-names.ts'
   import type { Playhead } from './playhead.svelte.ts'
   import Transcript from './Transcript.svelte'
   import PartitionStatus from './PartitionStatus.svelte'
@@ -25,7 +31,7 @@
   import Timeline from './Timeline.svelte'
   import Tools from './Tools.svelte'
   import UserText from '../ui/components/UserText.svelte'
-  import { quoted, seconds, WORDS } from './descriptions.ts'
+  import { NARRATION, quoted, seconds, WORDS } from './descriptions.ts'
 
   interface Props {
     source: Source
@@ -34,6 +40,11 @@
     shown: 'picture' | 'words'
     onactions?: ((deeds: readonly UserAction[]) => void) | undefined
     onnext?: () => void
+    /** Called when selecting a message has paused playback. A live view must then stop following new events. */
+    onpause?: () => void
+    inspect?: Inspected | null
+    /** The scenario asks what happens next, so the inspector must not tell. */
+    isAsking?: boolean
     /** Tools to hide. */
     without?: readonly ToolIconName[]
     guide?: Snippet | undefined
@@ -55,6 +66,9 @@
     shown,
     onactions,
     onnext = () => playhead.next(prefersReducedMotion.current),
+    onpause,
+    inspect = null,
+    isAsking = false,
     without = [],
     guide,
     side,
@@ -64,7 +78,9 @@
     clock = seconds,
   }: Props = $props()
 
-  const chosen = new SvelteSet<NodeId>()
+  const selection = new Selection()
+  let inspector = $state<ReturnType<typeof Inspector>>()
+  let waterHeight = $state(0)
   let isToolsOpen = $state(false)
   let root: HTMLElement
   let frame = $derived(playhead.frame)
@@ -73,8 +89,43 @@
   let isMoving = $derived(playhead.runs !== 'no')
   let isFlying = $derived(playhead.isFast && playhead.isPlaying)
 
-  function choose(node: NodeId): void {
-    if (!chosen.delete(node)) chosen.add(node)
+  let selectedName = $derived.by(() => {
+    const { subject } = selection
+    return subject !== null && 'node' in subject ? namesOf(crew, NARRATION)(subject.node) : null
+  })
+
+  // Compared by value: a user action rebuilds the steps, which must not replace the user's selection.
+  let stepSubject = $derived(JSON.stringify(inspect))
+  $effect(() => {
+    void stepSubject
+    untrack(() => selection.followStep(inspect))
+  })
+
+  function pause(): void {
+    playhead.pause()
+    onpause?.()
+  }
+
+  async function showMessages(subject: Subject): Promise<void> {
+    pause()
+    isToolsOpen = false
+    selection.select(subject)
+    await tick()
+    inspector?.focus()
+  }
+
+  function closeInspector(): void {
+    const { subject } = selection
+    const opener = subject !== null && 'node' in subject ? `button[data-node="${CSS.escape(subject.node)}"]` : '[data-messages]'
+    if (inspector?.hasFocus()) root.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true })
+    selection.select(null)
+  }
+
+  function closeOnEscape(event: KeyboardEvent): void {
+    const isOutside = place === 'panel' && event.target !== document.body && !root.contains(event.target as Node)
+    if (selection.subject === null || isOutside || !isEscape(event)) return
+    event.preventDefault()
+    closeInspector()
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -88,6 +139,8 @@
 </script>
 
 <svelte:window {onkeydown} />
+<!-- The document gets Escape before the window, where the list page would close the whole panel. -->
+<svelte:document onkeydown={closeOnEscape} />
 
 <!-- Each sentence is a new element: if only its parts changed, screen readers would read them one by one and skip some. The outer
      element has no accessible name, because that would be read before every sentence. -->
@@ -97,9 +150,13 @@
   >
 {/snippet}
 
-<section class="lab {place} {shown}" aria-label={WORDS.viewer} bind:this={root}>
+{#snippet messagesButton()}
+  <div class="messages"><MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} /></div>
+{/snippet}
+
+<section class="lab {place} {shown}" class:inspecting={selection.subject !== null} aria-label={WORDS.viewer} bind:this={root}>
   {@render guide?.()}
-  <section class="water" aria-label={WORDS.mesh}>
+  <section class="water" aria-label={WORDS.mesh} bind:offsetHeight={waterHeight}>
     <Background />
     {#if shown === 'words'}
       <Transcript {playhead} {clock} />
@@ -111,11 +168,13 @@
       <div class="legend"><Legend {frame} /></div>
       <PartitionStatus {frame} />
       <div class="chart">
-        <Mesh {crew} {frame} moving={isMoving} chosen={onactions === undefined ? null : chosen} {own} onchoose={choose} />
+        <Mesh {crew} {frame} moving={isMoving} chosen={selection.nodes} message={selection.message} {own} onchoose={(node) => selection.toggleNode(node, onactions !== undefined)} onpress={pause} onmessage={(message) => showMessages({ message })} />
       </div>
-      {#if onactions !== undefined}<Tools {frame} {chosen} open={isToolsOpen} {without} {onactions} />{/if}
+      {#if place === 'window'}{@render messagesButton()}{/if}
+      {#if onactions !== undefined}<Tools {frame} chosen={selection.nodes} open={isToolsOpen} {without} {onactions} />{/if}
     {/if}
   </section>
+  {#if place === 'panel'}{@render messagesButton()}{/if}
   <div class="run">
     <PlaybackControls
       {playhead}
@@ -132,7 +191,18 @@
       {@render said(isFlying ? (playhead.told.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
     </p>
   </div>
-  {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {frame} /></section>{/if}
+  <div class="details">
+    {#if selection.subject !== null}
+      <div class="inspector" class:by-step={selection.isByStep && shown === 'picture'} class:behind-tools={isToolsOpen && shown === 'picture'} style:--water-height="{waterHeight}px">
+        <div class="card">
+          <Inspector bind:this={inspector} {source} {frame} subject={selection.subject} {isMoving} {isAsking} onselect={showMessages} onclose={closeInspector} />
+        </div>
+      </div>
+    {/if}
+    {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {frame} /></section>{/if}
+  </div>
+  <!-- A selected node keeps the focus, so that more can be selected. This tells screen readers where its fields are. -->
+  <p class="hide" aria-live="polite">{@render said(selectedName === null ? '' : INSPECTOR.shows(selectedName))}</p>
   {#if place === 'window'}
     <section class="time" aria-label={WORDS.timeline}><Timeline timeline={source.timeline} until={source.until} {playhead} /></section>
   {/if}
@@ -202,6 +272,14 @@
     display: block;
   }
 
+  .details {
+    display: contents;
+  }
+  .card {
+    display: grid;
+    grid-template-rows: minmax(0, 1fr);
+  }
+
   .window {
     display: grid;
     grid-template: minmax(0, 1fr) auto auto / 19rem minmax(0, 1fr) 22rem;
@@ -228,11 +306,41 @@
     grid-row: 2;
     min-height: 0;
   }
+  .window .messages {
+    position: absolute;
+    inset-inline-start: var(--s4);
+    bottom: 6rem;
+    z-index: 1;
+  }
   .window .side {
-    grid-area: 1 / 3;
     padding: var(--s4) var(--s5);
-    border-inline-start: 1px solid var(--hairline);
     overflow: auto;
+  }
+  /* The inspector goes below the logs. The column then takes the full height, so that both fit. */
+  @media (min-width: 64rem) {
+    .window .details {
+      grid-area: 1 / 3;
+      display: flex;
+      flex-direction: column;
+      min-height: 0;
+      border-inline-start: 1px solid var(--hairline);
+    }
+    .window.inspecting .details {
+      grid-row: 1 / -1;
+      contain: size;
+    }
+    .window.inspecting :is(.run, .time) {
+      grid-column-end: 3;
+    }
+    .window .inspector {
+      --inspector-inset: var(--s5);
+      order: 1;
+      flex: 1 0 15rem;
+      display: grid;
+      grid-template-rows: minmax(0, 1fr);
+      min-height: 0;
+      border-top: 1px solid var(--hairline);
+    }
   }
   .window .run {
     grid-area: 2 / 1 / 3 / -1;
@@ -307,6 +415,14 @@
   .panel .legend {
     inset: auto 0 0;
   }
+  .panel .messages {
+    align-self: center;
+  }
+  .panel .card {
+    max-height: 22rem;
+    border: 1px solid var(--contour);
+    border-radius: var(--r2);
+  }
   /* The sentence goes below the buttons, so that its length does not move them. */
   .panel .run {
     display: grid;
@@ -353,8 +469,44 @@
     }
     .window .side {
       padding: 0 1.125rem var(--s2);
-      border: 0;
       overflow: visible;
+    }
+    /* The partition's captions are on the left in every language. */
+    .window .messages {
+      inset: var(--s1) var(--s1) auto auto;
+    }
+    .window .card {
+      --inspector-inset: 1.125rem;
+      border-block: 1px solid var(--contour);
+    }
+  }
+  /* On a phone the inspector overlays the page, so that nothing moves when it opens. */
+  @media (max-width: 63.99rem) and (height > 30rem) {
+    /* The user's selection covers the logs, because the user is working in the diagram. */
+    .window .inspector:not(.by-step) .card {
+      position: fixed;
+      inset: auto 0 calc(min(4rem, 92px) + env(safe-area-inset-bottom));
+      z-index: 3;
+      max-height: min(15rem, 32dvh);
+      border-bottom: 0;
+      border-radius: var(--r3) var(--r3) 0 0;
+      box-shadow: 0 -6px 20px rgb(18 37 46 / 0.08);
+    }
+    .window .behind-tools:not(.by-step) {
+      display: none;
+    }
+    /* A step's selection covers the diagram, because the step's text compares the fields with the logs. */
+    .window .by-step {
+      position: relative;
+    }
+    .window :is(.run, .side) {
+      order: 1;
+    }
+    .window .by-step .card {
+      position: absolute;
+      inset: auto 0 0;
+      z-index: 2;
+      max-height: var(--water-height);
     }
   }
   /* On a phone in landscape, or at large font sizes, the buttons follow the text, so that both fit on one screen. */
@@ -365,7 +517,8 @@
     .window .run {
       display: contents;
     }
-    .window .water {
+    .window .water,
+    .window .inspector {
       order: 1;
     }
     .window .moment {

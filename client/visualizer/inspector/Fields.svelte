@@ -1,0 +1,71 @@
+<script lang="ts">
+  /** Field names with their values. `timer` adds a node's election timer, which screen readers skip while it `isChanging`. */
+  import UserText from '../../ui/components/UserText.svelte'
+  import type { Field } from './fields.ts'
+  import { INSPECTOR } from './texts.ts'
+
+  interface Props {
+    fields: readonly Field[]
+    timer?: { readonly text: string; readonly isChanging: boolean } | null
+  }
+  let { fields, timer = null }: Props = $props()
+</script>
+
+<dl>
+  {#each fields as { name, value } (name)}
+    <div class:wide={typeof value !== 'string'}>
+      <dt><code translate="no">{name}</code></dt>
+      {#if typeof value === 'string'}
+        <dd><bdi><UserText words={value} /></bdi></dd>
+      {:else}
+        {#each value as { text, term }, nth (nth)}
+          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}><UserText words={text} /></dd>
+        {/each}
+      {/if}
+    </div>
+  {/each}
+  {#if timer !== null}
+    <div class="wide" aria-hidden={timer.isChanging}>
+      <dt>{INSPECTOR.timer}</dt>
+      <dd>{timer.text}</dd>
+    </div>
+  {/if}
+</dl>
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(9rem, 100%), 1fr));
+    gap: 0.125rem var(--s3);
+    margin: 0;
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0.125rem 0.375rem;
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  dt {
+    color: var(--ink-2);
+  }
+  code {
+    font: var(--text-xs) var(--mono);
+  }
+  dd {
+    min-width: 0;
+    margin: 0;
+    font-weight: 620;
+    font-variant-numeric: tabular-nums;
+    overflow-wrap: anywhere;
+  }
+  .item {
+    padding: 0 0.375rem;
+    border-radius: var(--r1);
+    background: var(--hover);
+    font-size: var(--text-xs);
+    font-weight: 500;
+  }
+</style>
