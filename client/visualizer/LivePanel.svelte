@@ -59,7 +59,7 @@
 
   let shown = $state<'picture' | 'words'>('picture')
   /** The playhead's position when the user last jumped to the end. While it stays there, playback follows new events. */
-  let end = $state(0)
+  let end = $state<number | null>(0)
   let isLive = $derived(playhead.at === end && !playhead.isPlaying)
   let frame = $derived(playhead.frame)
   let own = $derived(frame.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
@@ -183,6 +183,7 @@
   side={whole ? undefined : side}
   guide={whole ? guide : undefined}
   onactions={whole && faults !== null ? onactions : undefined}
+  onpause={() => (end = null)}
   without={UNSUPPORTED_TOOLS}
 />
 

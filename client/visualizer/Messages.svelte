@@ -92,6 +92,8 @@
       <path class="lost" d="M-5-5 5 5M5-5-5 5" transform="translate({x} {y})" />
     {:else if is === 'ballot' || is === 'granted' || is === 'refused'}
       <path class={is} d="M8 0-5.5 6.5v-13z" transform="translate({x} {y}) rotate({turn})" />
+    {:else if is === 'snapshot'}
+      <path class="entries" d="M0-9 9 0 0 9-9 0z" transform="translate({x} {y})" />
     {:else if is === 'edit'}
       <rect class="edit" x="-6" y="-6" width="12" height="12" rx="2" transform="translate({x} {y})" />
     {:else}
@@ -164,7 +166,7 @@
   .from {
     stroke-width: 3;
   }
-  .from:is(.entries, .beat) {
+  .from:is(.entries, .beat, .snapshot) {
     stroke: var(--leader);
   }
   .from.ballot {

@@ -61,6 +61,8 @@
     {shown}
     onactions={(deeds) => run.do(deeds)}
     onnext={() => run.next()}
+    inspect={chapter.inspect}
+    isAsking={run.question !== null}
     quiet={chapter.isLast || offers.some(({ done }) => !done)}
     {over}
     clock={(at) => seconds(at - source.timeline.begins)}

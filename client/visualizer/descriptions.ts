@@ -92,7 +92,8 @@ function detailOf(node: DrawnNode, { nodes, faults }: ClusterFrame, nameOf: (id:
   return hasLeader || node.deadline === null ? STATUS.term(node.term) : null
 }
 
-function timeLeft({ state, deadline }: DrawnNode, { at }: ClusterFrame): string | null {
+/** The time until the node's election timer expires. Null if it is not running. */
+export function timeLeft({ state, deadline }: DrawnNode, { at }: Pick<ClusterFrame, 'at'>): string | null {
   return state !== 'up' || deadline === null ? null : STATUS.left(Math.max(0, Math.ceil(deadline - at)))
 }
 

@@ -15,6 +15,7 @@ export const PATHS = {
   lose: 'M4 12h.01M8 12h.01M12 12h.01M16 9.5l4.5 5M20.5 9.5l-4.5 5',
   plus: 'M12 5.5v13M5.5 12h13',
   mend: 'M7 12a2 2 0 1 1-4 0 2 2 0 0 1 4 0zM21 12a2 2 0 1 1-4 0 2 2 0 0 1 4 0zM7.5 12h9M12 9.5v5',
+  message: 'M4 6h16v12H4zM4 7l8 6 8-6',
   file: 'M6 3.5h7.5L18 8v12.5H6zM13 3.5V8.5h5',
 } as const
 

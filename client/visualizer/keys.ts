@@ -1,4 +1,4 @@
-/** Keyboard shortcuts for playback. */
+/** Keyboard shortcuts for playback and the inspector. */
 
 export type PlayerMove = 'back' | 'toggle' | 'next' | 'first' | 'last'
 
@@ -13,4 +13,9 @@ export function stepFor(event: KeyboardEvent): PlayerMove | null {
   const step = STEPS[event.key]
   if (step === undefined || !(target instanceof Element) || target.closest(KEY_CONSUMERS) !== null) return null
   return step === 'toggle' && target.closest(SPACE_CONSUMERS) !== null ? null : step
+}
+
+/** True for an Escape that no field, menu or dialog handles. */
+export function isEscape({ key, defaultPrevented, target }: KeyboardEvent): boolean {
+  return key === 'Escape' && !defaultPrevented && target instanceof Element && target.closest(KEY_CONSUMERS) === null
 }

@@ -2,6 +2,7 @@
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
 import { figure8 } from './figure-8/ar.ts'
+import { inspector, reasons } from './inspector/ar.ts'
 import { logRepair } from './log-repair/ar.ts'
 import { membership } from './membership/ar.ts'
 import { questions } from './questions/ar.ts'
@@ -205,6 +206,8 @@ const nodes = (n: number): string => (n === 1 ? 'عقدة واحدة' : n === 2 
 
 export const ar: VisualizerTexts = {
   says,
+  inspector,
+  reasons,
   viewer: {
     back: 'السابق',
     play: 'تشغيل',

@@ -2,6 +2,7 @@
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
 import { figure8 } from './figure-8/de.ts'
+import { inspector, reasons } from './inspector/de.ts'
 import { logRepair } from './log-repair/de.ts'
 import { membership } from './membership/de.ts'
 import { questions } from './questions/de.ts'
@@ -222,6 +223,8 @@ const nodes = (n: number): string => (n === 1 ? 'Ein Knoten' : `${n} Knoten`)
 
 export const de: VisualizerTexts = {
   says,
+  inspector,
+  reasons,
   viewer: {
     back: 'Zurück',
     play: 'Start',

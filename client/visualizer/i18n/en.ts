@@ -1,5 +1,6 @@
 /** The visualizer's English dictionary. The other languages have the same keys, as in `client/i18n`. */
 import { ENGLISH } from '../playback/narration-en.ts'
+import { inspector, reasons } from './inspector/en.ts'
 
 const ENTRY = {
   noop: 'the leader’s first entry',
@@ -14,6 +15,9 @@ const nodes = (n: number): string => `${NUMBERS[n] ?? n} ${n === 1 ? 'node' : 'n
 export const en = {
   /** Narration of recordings and scenarios. */
   says: ENGLISH,
+
+  inspector,
+  reasons,
 
   viewer: {
     back: 'Back',

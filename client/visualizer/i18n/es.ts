@@ -2,6 +2,7 @@
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
 import { figure8 } from './figure-8/es.ts'
+import { inspector, reasons } from './inspector/es.ts'
 import { logRepair } from './log-repair/es.ts'
 import { membership } from './membership/es.ts'
 import { questions } from './questions/es.ts'
@@ -224,6 +225,8 @@ const nodes = (n: number): string => (n === 1 ? 'Un nodo' : `${n} nodos`)
 
 export const es: VisualizerTexts = {
   says,
+  inspector,
+  reasons,
   viewer: {
     back: 'Atrás',
     play: 'Iniciar',

@@ -2,6 +2,7 @@
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
 import { figure8 } from './figure-8/fr.ts'
+import { inspector, reasons } from './inspector/fr.ts'
 import { logRepair } from './log-repair/fr.ts'
 import { membership } from './membership/fr.ts'
 import { questions } from './questions/fr.ts'
@@ -225,6 +226,8 @@ const nodes = (n: number): string => (n === 1 ? 'Un nœud' : `${n} nœuds`)
 
 export const fr: VisualizerTexts = {
   says,
+  inspector,
+  reasons,
   viewer: {
     back: 'Retour',
     play: 'Lire',

@@ -2,6 +2,7 @@
 import type { NarrationTexts, CampaignReason, VoteRefusalReason } from '../playback/narration-en.ts'
 import type { VisualizerTexts } from './en.ts'
 import { figure8 } from './figure-8/ja.ts'
+import { inspector, reasons } from './inspector/ja.ts'
 import { logRepair } from './log-repair/ja.ts'
 import { membership } from './membership/ja.ts'
 import { questions } from './questions/ja.ts'
@@ -212,6 +213,8 @@ const ENTRY = {
 
 export const ja: VisualizerTexts = {
   says,
+  inspector,
+  reasons,
   viewer: {
     back: '戻る',
     play: '再生',

@@ -99,6 +99,13 @@ export class RecordingTimeline {
     return { ...this.#after(count), at, flights: this.#flightsAt(at) }
   }
 
+  /** The messages sent after `from` and up to `to`, oldest first. */
+  sentBetween(from: Millis, to: Millis): readonly Flight[] {
+    const timeOf = ({ left }: SentMessage): Millis => left
+    const sent = this.#sent.slice(upTo(this.#sent, from, timeOf), upTo(this.#sent, to, timeOf))
+    return sent.map(({ note, left, arrives }) => ({ ...note, left, arrives }))
+  }
+
   /** Drops all events up to `at`, and makes the frame at that time the first one. */
   foldTo(at: Millis): void {
     const from = this.frameAt(at)
@@ -170,14 +177,12 @@ export class RecordingTimeline {
   }
 
   #flightsAt(at: Millis): readonly Flight[] {
-    const timeOf = ({ left }: SentMessage): Millis => left
-    const recent = this.#sent.slice(upTo(this.#sent, at - this.#longest, timeOf), upTo(this.#sent, at, timeOf))
-    return recent.flatMap((sent) => (isInFlight(sent, at) ? [{ ...sent.note, left: sent.left, arrives: sent.arrives }] : []))
+    return this.sentBetween(at - this.#longest, at).filter((flight) => isInFlight(flight, at))
   }
 }
 
 /** True if the message is in flight at that time. */
-function isInFlight({ left, arrives }: SentMessage, at: Millis): boolean {
+function isInFlight({ left, arrives }: Pick<Flight, 'left' | 'arrives'>, at: Millis): boolean {
   return left <= at && at < (arrives ?? left + LOST_MS)
 }
 
