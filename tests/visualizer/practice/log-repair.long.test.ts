@@ -72,7 +72,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
   test('shows a leader whose nextIndex is beyond the conflict', () => {
     const step = steps[1]!
     expect(step.text).toBe(
-      `${Leader} won term 3 with three entries, and assumed that everyone has them: nextIndex began at 4. ${Follower} has not answered, so its matchIndex is still 0.`,
+      `${Leader} had three entries when it won term 3, and assumed that everyone has them: nextIndex began at 4. ${Follower} has not answered, so its matchIndex is still 0.`,
     )
     expect(nodeIn(step.frame, leader)!.term).toBe(3)
     expect(termsOf(step.frame, leader).filter((term) => term < 3)).toHaveLength(3)
@@ -85,6 +85,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
     expect(step.text).toMatch(/just before nextIndex: here prevLogIndex 3, with prevLogTerm 2\. Repair the network\.$/)
     expect(inspectedMessage(step)).toMatchObject({ from: leader, to: follower, fields: { prevLogIndex: 3, prevLogTerm: 2 } })
     expect(receivedBy(step)).toEqual([])
+    expect(step.question!.text).toContain(`${Follower}’s entry 3 has term ${termsOf(step.frame, follower)[2]}.`)
   })
 
   test('marks the answer right that describes what the follower does', () => {

@@ -8,7 +8,7 @@ export const logRepair: typeof english = {
     `بدأت قيادة ${leader} للفترة 3 بثلاثة إدخالات، بافتراض أنها لدى الجميع: بدأ nextIndex من 4. لم يصل رد من ${who}، فما زال matchIndex يساوي 0.`,
   check: 'تحدد كل رسالة AppendEntries الإدخال الذي يسبق nextIndex مباشرة: هنا prevLogIndex يساوي 3 وprevLogTerm يساوي 2.',
   mend: 'أصلح الشبكة.',
-  question: (who) => `ماذا يحدث عندما تصل رسالة كهذه إلى ${who}؟`,
+  question: (who) => `الإدخال 3 لدى ${who} من الفترة 1. ماذا يحدث عند وصول رسالة كهذه؟`,
   accepts: 'تُقبل: الإدخال 3 موجود',
   rejects: 'تُرفض ويبقى السجل كما هو',
   deletes: 'يُحذف الإدخالان 2 و3 فورًا',

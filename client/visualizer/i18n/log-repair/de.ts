@@ -8,7 +8,7 @@ export const logRepair: typeof english = {
     `${leader} gewann Term 3 mit drei Einträgen und nahm an, dass alle sie haben: nextIndex begann bei 4. ${who} hat nicht geantwortet, also ist matchIndex noch 0.`,
   check: 'Jedes AppendEntries nennt den Eintrag direkt vor nextIndex: hier prevLogIndex 3 mit prevLogTerm 2.',
   mend: 'Repariere das Netz.',
-  question: (who) => `Was tut ${who}, wenn so eine Nachricht ankommt?`,
+  question: (who) => `Eintrag 3 hat bei ${who} Term 1. Was tut ${who} mit so einer Nachricht?`,
   accepts: 'Nimmt sie an: Eintrag 3 ist da',
   rejects: 'Lehnt sie ab und behält das Log',
   deletes: 'Löscht sofort die Einträge 2 und 3',

@@ -4,10 +4,10 @@ export const logRepair = {
   conflict: (who: string) =>
     `${who} led term 1 and was cut off, so its entries 2 and 3 were never committed. The others have entries of term 2 at those indexes.`,
   guess: (leader: string, who: string) =>
-    `${leader} won term 3 with three entries, and assumed that everyone has them: nextIndex began at 4. ${who} has not answered, so its matchIndex is still 0.`,
+    `${leader} had three entries when it won term 3, and assumed that everyone has them: nextIndex began at 4. ${who} has not answered, so its matchIndex is still 0.`,
   check: 'Each AppendEntries names the entry just before nextIndex: here prevLogIndex 3, with prevLogTerm 2.',
   mend: 'Repair the network.',
-  question: (who: string) => `What does ${who} do when such a message arrives?`,
+  question: (who: string) => `${who}’s entry 3 has term 1. What does it do with such a message?`,
   accepts: 'Accepts it: it has an entry 3',
   rejects: 'Rejects it and keeps its log',
   deletes: 'Deletes entries 2 and 3 at once',

@@ -8,7 +8,7 @@ export const logRepair: typeof english = {
     `${leader} ganó el mandato 3 con tres entradas y supuso que todos las tienen: nextIndex empezó en 4. ${who} no ha respondido, así que su matchIndex sigue en 0.`,
   check: 'Cada AppendEntries indica la entrada justo anterior a nextIndex: aquí, prevLogIndex 3 con prevLogTerm 2.',
   mend: 'Repara la red.',
-  question: (who) => `¿Qué hace ${who} cuando le llega un mensaje así?`,
+  question: (who) => `La entrada 3 de ${who} es del mandato 1. ¿Qué hace con un mensaje así?`,
   accepts: 'Lo acepta: tiene una entrada 3',
   rejects: 'Lo rechaza y conserva su registro',
   deletes: 'Borra ya las entradas 2 y 3',

@@ -8,7 +8,7 @@ export const logRepair: typeof english = {
     `${leader} a gagné le mandat 3 avec trois entrées et a supposé que tous les ont : nextIndex a commencé à 4. ${who} n’a pas répondu, son matchIndex reste donc à 0.`,
   check: 'Chaque AppendEntries désigne l’entrée juste avant nextIndex : ici prevLogIndex 3, avec prevLogTerm 2.',
   mend: 'Réparez le réseau.',
-  question: (who) => `Que fait ${who} quand un tel message arrive ?`,
+  question: (who) => `Chez ${who}, l’entrée 3 est du mandat 1. Que fait ce nœud d’un tel message ?`,
   accepts: 'L’accepte : l’entrée 3 existe',
   rejects: 'Le rejette et garde son journal',
   deletes: 'Supprime aussitôt les entrées 2 et 3',

@@ -8,7 +8,7 @@ export const logRepair: typeof english = {
     `${leader}はエントリを3つ持って任期3に当選し、全員が同じものを持つと仮定してnextIndexを4から始めました。${who}は応答していないので、matchIndexは0のままです。`,
   check: 'AppendEntriesは毎回、nextIndexの直前のエントリを示します。ここではprevLogIndexが3、prevLogTermが2です。',
   mend: '分断を修復してください。',
-  question: (who) => `このメッセージが届くと、${who}はどうしますか？`,
+  question: (who) => `${who}のエントリ3は任期1です。このメッセージが届くとどうしますか？`,
   accepts: 'エントリ3があるので受け入れる',
   rejects: '拒否して、ログはそのままにする',
   deletes: 'すぐにエントリ2と3を削除する',
