@@ -130,10 +130,11 @@ export function describeSide(frame: ClusterFrame, side: readonly NodeId[]): stri
 }
 
 /** Describes the cluster at the start of a recording. */
-export function describeOpening({ nodes }: ClusterFrame, name: (id: NodeId) => string): string {
+export function describeOpening(frame: ClusterFrame, name: (id: NodeId) => string): string {
+  const { nodes } = frame
   if (nodes.length === 0) return OUTLINE.nobody
-  const leader = nodes.find(({ role, state }) => role === 'leader' && state === 'up')
-  if (leader !== undefined) return sentences(OUTLINE.count(nodes.length), OUTLINE.leads(name(leader.id), leader.term))
+  const leader = leaderIn(frame)
+  if (leader !== null) return sentences(OUTLINE.count(nodes.length), OUTLINE.leads(name(leader.id), leader.term))
   const [term, ...more] = new Set(nodes.map(({ term }) => term))
   const areAlike = more.length === 0 && nodes.every(({ state }) => state !== 'unknown')
   const count = areAlike ? OUTLINE.followers(nodes.length, term!) : OUTLINE.count(nodes.length)

@@ -28,6 +28,7 @@ const inspectedMessage = ({ inspect }: Shown): Flight | null => (inspect !== nul
 
 describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through by Next under the %s rules', (rules) => {
   const steps: Shown[] = []
+  let opening = ''
   let turns: readonly StepEvent[] = []
   let [leader, follower, Leader, Follower] = ['', '', '', '']
 
@@ -47,6 +48,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
       await settle(run)
     }
     turns = run.source.timeline.events.filter((event) => event.is === 'turn')
+    opening = run.playhead.told[0]!.text
     run.close()
     const { frame } = steps[0]!
     leader = leaderIn(frame)!.id
@@ -67,6 +69,10 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
     expect(nodeIn(frame, follower)).toMatchObject({ role: 'leader', term: 1, commitIndex: 1 })
     expect(frame.faults).toMatchObject([{ do: 'cut', some: [follower] }])
     for (const { id } of frame.nodes) expect(termsOf(frame, id)).toEqual(id === follower ? [1, 1, 1] : [1, 2, 2, 3])
+  })
+
+  test('names the leader of the latest term in the opening sentence', () => {
+    expect(opening).toBe(`Five nodes. ${Leader} leads in term 3.`)
   })
 
   test('shows a leader whose nextIndex is beyond the conflict', () => {
