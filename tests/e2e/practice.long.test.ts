@@ -9,7 +9,11 @@ const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const PHONE = { width: 390, height: 844 }
-const AFTER_ELECTION = SCENARIOS.slice(1).map(({ id }) => id)
+/** These scenarios open the inspector and have longer texts, so a phone may have to scroll to the logs. */
+const WITH_INSPECTOR = SCENARIOS.filter(({ steps }) => steps.some(({ inspect }) => inspect !== undefined)).map(({ id }) => id)
+const AFTER_ELECTION = SCENARIOS.slice(1)
+  .map(({ id }) => id)
+  .filter((id) => !WITH_INSPECTOR.includes(id))
 /** A polling timeout that is long enough for a busy machine. */
 const SOON = { timeout: 60_000 }
 
@@ -217,6 +221,22 @@ describe('practice', () => {
         }
         const [, , top] = await measure()
         await toTheEnd(page, MOUSE, async () => expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
+      }),
+  )
+
+  test.each(WITH_INSPECTOR)(
+    'on a phone, each text and question of the practice scenario %s is readable above the Next button',
+    (scenario) =>
+      environment.play(async (fixture) => {
+        const page = await openPractice(fixture, `/${scenario}`)
+        await page.setViewportSize(PHONE)
+        await page.emulateMedia({ reducedMotion: 'reduce' })
+        await toTheEnd(page, KEYS, async () => {
+          const [guide, next] = [await scenarioOf(page).boundingBox(), await page.getByRole('button', { name: 'Next' }).boundingBox()]
+          expect(guide!.y, await chapter(page)).toBeGreaterThan(0)
+          expect(guide!.y + guide!.height, await chapter(page)).toBeLessThan(next!.y)
+          expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width)
+        })
       }),
   )
 
