@@ -29,6 +29,7 @@ const mesh = (page: Page): Locator => page.getByRole('region', { name: 'Network'
 /** Returns which text of the scenario is on screen, as "4 of 6". */
 const chapter = (page: Page): Promise<string> =>
   scenarioOf(page)
+    .getByRole('heading')
     .getByText(/^\d+ of \d+$/)
     .innerText()
 
