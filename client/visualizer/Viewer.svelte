@@ -168,7 +168,17 @@
       <div class="legend"><Legend {frame} /></div>
       <PartitionStatus {frame} />
       <div class="chart">
-        <Mesh {crew} {frame} moving={isMoving} chosen={selection.nodes} message={selection.message} {own} onchoose={(node) => selection.toggleNode(node, onactions !== undefined)} onpress={pause} onmessage={(message) => showMessages({ message })} />
+        <Mesh
+          {crew}
+          {frame}
+          moving={isMoving}
+          chosen={selection.nodes}
+          message={selection.message}
+          {own}
+          onchoose={(node) => selection.toggleNode(node, onactions !== undefined)}
+          onpress={pause}
+          onmessage={(message) => showMessages({ message })}
+        />
       </div>
       {#if place === 'window'}{@render messagesButton()}{/if}
       {#if onactions !== undefined}<Tools {frame} chosen={selection.nodes} open={isToolsOpen} {without} {onactions} />{/if}
@@ -193,9 +203,23 @@
   </div>
   <div class="details">
     {#if selection.subject !== null}
-      <div class="inspector" class:by-step={selection.isByStep && shown === 'picture'} class:behind-tools={isToolsOpen && shown === 'picture'} style:--water-height="{waterHeight}px">
+      <div
+        class="inspector"
+        class:by-step={selection.isByStep && shown === 'picture'}
+        class:behind-tools={isToolsOpen && shown === 'picture'}
+        style:--water-height="{waterHeight}px"
+      >
         <div class="card">
-          <Inspector bind:this={inspector} {source} {frame} subject={selection.subject} {isMoving} {isAsking} onselect={showMessages} onclose={closeInspector} />
+          <Inspector
+            bind:this={inspector}
+            {source}
+            {frame}
+            subject={selection.subject}
+            {isMoving}
+            {isAsking}
+            onselect={showMessages}
+            onclose={closeInspector}
+          />
         </div>
       </div>
     {/if}
@@ -309,7 +333,7 @@
   .window .messages {
     position: absolute;
     inset-inline-start: var(--s4);
-    bottom: 6rem;
+    top: 2.875rem;
     z-index: 1;
   }
   .window .side {

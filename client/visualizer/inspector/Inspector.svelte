@@ -55,7 +55,8 @@
   /** Moves the focus to the heading. Screen readers then read the title and the receiver's reason. */
   export function focus(): void {
     root.scrollTop = 0
-    heading.focus()
+    heading.focus({ preventScroll: true })
+    root.scrollIntoView({ block: 'nearest' })
   }
 
   export function hasFocus(): boolean {
@@ -71,9 +72,7 @@
         {#if node !== null}<span>{roleName(node)}</span>{/if}
       {:else if message !== null && delivery !== null}
         <b translate="no">{message.flight.type}</b>
-        <span
-          ><UserText words={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[delivery]}</span
-        >
+        <span><UserText words={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[delivery]}</span>
       {:else}
         <b>{INSPECTOR.messages}</b>
       {/if}
@@ -112,6 +111,8 @@
     overflow: auto;
     overscroll-behavior: contain;
     scroll-padding-top: 2.75rem;
+    /* On a phone, the playback buttons cover the bottom of the window. */
+    scroll-margin-bottom: 4.5rem;
   }
   header {
     position: sticky;

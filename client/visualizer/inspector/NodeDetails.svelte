@@ -19,22 +19,22 @@
 {#if node.state === 'gone'}<p>{INSPECTOR.lastKnown}</p>{/if}
 <Fields fields={nodeFields(node, nameOf)} timer={timer === null ? null : { text: timer, isChanging: isMoving }} />
 {#if followers.length > 0}
-    <table>
-      <thead>
+  <table>
+    <thead>
+      <tr>
+        <td></td>
+        {#each followers as { node: id } (id)}<th scope="col"><UserText words={nameOf(id)} /></th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each ['nextIndex', 'matchIndex'] as const as name (name)}
         <tr>
-          <td></td>
-          {#each followers as { node: id } (id)}<th scope="col"><UserText words={nameOf(id)} /></th>{/each}
+          <th scope="row"><code translate="no">{name}</code></th>
+          {#each followers as follower (follower.node)}<td>{follower[name]}</td>{/each}
         </tr>
-      </thead>
-      <tbody>
-        {#each ['nextIndex', 'matchIndex'] as const as name (name)}
-          <tr>
-            <th scope="row"><code translate="no">{name}</code></th>
-            {#each followers as follower (follower.node)}<td>{follower[name]}</td>{/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+      {/each}
+    </tbody>
+  </table>
 {/if}
 
 <style>

@@ -51,8 +51,10 @@ export const reasons: typeof english.reasons = {
   elected: (who, votes) => `أصوات ${who} الآن ${votes}، وهي أغلبية تمنح القيادة.`,
   preVoteWon: (who, votes) => `أصوات ${who} الأولية الآن ${votes}، وهي أغلبية، فيبدأ الانتخاب.`,
   matched: (who, index) => `يرتفع matchIndex لهذا التابع لدى ${who} إلى ${index}، لأنه حفظ السجل حتى هناك.`,
-  committed: (who, index, commit) => `يرتفع لدى ${who} matchIndex لهذا التابع إلى ${index}، وcommitIndex إلى ${commit}: فذلك الإدخال من الفترة الحالية وتملكه أغلبية.`,
-  earlierTerm: (who, index, term) => `الإدخال ${index} تملكه أغلبية، لكنه لا يُعتمد لدى ${who}: فهو من الفترة ${term}، والقائد لا يعدّ النسخ إلا لإدخالات فترته.`,
+  committed: (who, index, commit) =>
+    `يرتفع لدى ${who} matchIndex لهذا التابع إلى ${index}، وcommitIndex إلى ${commit}: فذلك الإدخال من الفترة الحالية وتملكه أغلبية.`,
+  earlierTerm: (who, index, term) =>
+    `الإدخال ${index} تملكه أغلبية، لكنه لا يُعتمد لدى ${who}: فهو من الفترة ${term}، والقائد لا يعدّ النسخ إلا لإدخالات فترته.`,
   confirmed: (who, index) => `معروف لدى ${who} أن سجل هذا التابع مطابق حتى الفهرس ${index}، فالرد لا يدل إلا على أنه يعمل.`,
   steppedBack: (who, index) => `لم يتطابق سجل التابع، فيصبح nextIndex له لدى ${who} ${index} وتُعاد المحاولة.`,
   rejectionIgnored: (who) => `لا تراجع لدى ${who}، لأن إدخالات أو لقطة في طريقها إلى هذا التابع.`,

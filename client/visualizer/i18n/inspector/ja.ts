@@ -38,9 +38,11 @@ export const reasons: typeof english.reasons = {
   heartbeat: (who) => `${who}のログはprevLogIndexで一致するので、ハートビートを受理します。`,
   appended: (who, index) => `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}までエントリを追加します。`,
   proposed: (who, index) => `${who}はリーダーなので、コマンドをログのインデックス${index}まで追加します。`,
-  overwrote: (who, index) => `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}以降の競合するエントリをリーダーのもので置き換えます。`,
+  overwrote: (who, index) =>
+    `${who}のログはprevLogIndexで一致するので受理し、インデックス${index}以降の競合するエントリをリーダーのもので置き換えます。`,
   hadEntries: (who) => `${who}は受理しますが、これらのエントリはすでに持っています。`,
-  snapshotInstalled: (who, index) => `${who}にはリーダーのインデックス${index}のエントリがないので、ログと状態をスナップショットで置き換えます。`,
+  snapshotInstalled: (who, index) =>
+    `${who}にはリーダーのインデックス${index}のエントリがないので、ログと状態をスナップショットで置き換えます。`,
   snapshotNotNeeded: (who) => `${who}はスナップショットの最後のエントリをすでに持っているので、必要としません。`,
   snapshotIncomplete: (who, bytes) => `${who}はスナップショットを${bytes}バイト受け取っており、残りを待ちます。`,
   snapshotContinues: (who, bytes) => `${who}は、フォロワーがスナップショットを${bytes}バイト持っていると知ります。`,
@@ -51,9 +53,12 @@ export const reasons: typeof english.reasons = {
   elected: (who, votes) => `${who}は過半数の${votes}票を得て、リーダーになります。`,
   preVoteWon: (who, votes) => `${who}は事前投票で過半数の${votes}票を得て、選挙を始めます。`,
   matched: (who, index) => `フォロワーがそこまでログを保存したので、${who}はそのmatchIndexを${index}に上げます。`,
-  committed: (who, index, commit) => `${who}はこのフォロワーのmatchIndexを${index}に上げ、現在の任期のエントリが過半数に届いたのでcommitIndexを${commit}に上げます。`,
-  earlierTerm: (who, index, term) => `エントリ${index}は過半数にありますが任期${term}のもので、リーダーは自分の任期のエントリしか複製数を数えないため、${who}はコミットしません。`,
-  confirmed: (who, index) => `${who}はこのフォロワーのログがインデックス${index}まで一致するとすでに知っているので、応答は稼働中であることだけを示します。`,
+  committed: (who, index, commit) =>
+    `${who}はこのフォロワーのmatchIndexを${index}に上げ、現在の任期のエントリが過半数に届いたのでcommitIndexを${commit}に上げます。`,
+  earlierTerm: (who, index, term) =>
+    `エントリ${index}は過半数にありますが任期${term}のもので、リーダーは自分の任期のエントリしか複製数を数えないため、${who}はコミットしません。`,
+  confirmed: (who, index) =>
+    `${who}はこのフォロワーのログがインデックス${index}まで一致するとすでに知っているので、応答は稼働中であることだけを示します。`,
   steppedBack: (who, index) => `フォロワーのログが一致しなかったので、${who}はnextIndexを${index}にして再試行します。`,
   rejectionIgnored: (who) => `エントリかスナップショットをすでに送信中なので、${who}はnextIndexを戻しません。`,
   refused: (who) => `${who}はこの要求を処理できないので、拒否を返します。`,
