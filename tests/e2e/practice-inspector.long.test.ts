@@ -39,6 +39,7 @@ test('in practice, the inspector shows a message selected by pointer or keyboard
     expect(await violations(page)).toEqual([])
 
     await page.setViewportSize({ width: 390, height: 844 })
+    expect(await textOf(page)).toContain('Election timer not running')
     await page.getByRole('button', { name: 'Messages', exact: true }).press('Enter')
     await inspectorOf(page)
       .getByRole('list', { name: 'Delivered' })

@@ -13,7 +13,7 @@
 
 <dl>
   {#each fields as { name, value } (name)}
-    <div class:wide={typeof value !== 'string'}>
+    <div class:full-row={typeof value !== 'string'}>
       <dt><code translate="no">{name}</code></dt>
       {#if typeof value === 'string'}
         <dd><bdi><UserText words={value} /></bdi></dd>
@@ -25,7 +25,7 @@
     </div>
   {/each}
   {#if timer !== null}
-    <div class="wide" aria-hidden={timer.isChanging}>
+    <div class="full-row" aria-hidden={timer.isChanging}>
       <dt>{INSPECTOR.timer}</dt>
       <dd>{timer.text}</dd>
     </div>
@@ -45,7 +45,7 @@
     align-items: baseline;
     gap: 0.125rem 0.375rem;
   }
-  .wide {
+  .full-row {
     grid-column: 1 / -1;
   }
   dt {
