@@ -3,7 +3,7 @@ import { isPreVote } from '../../../shared/trace/message-summary.ts'
 import type { MessageSummary } from '../../../shared/trace/types.ts'
 import { visualizerTexts } from '../i18n/texts.svelte.ts'
 import type { NodeNames } from '../playback/node-names.ts'
-import type { Reason } from '../playback/reason-types.ts'
+import type { Reason, ReplyReason } from '../playback/reason-types.ts'
 
 export const INSPECTOR = visualizerTexts('inspector')
 const REASONS = visualizerTexts('reasons')
@@ -46,6 +46,29 @@ export function describeReason(reason: Reason, message: MessageSummary, nameOf: 
     case 'snapshot-incomplete':
       return (message.type === 'InstallSnapshot' ? REASONS.snapshotIncomplete : REASONS.snapshotContinues)(who, reason.offset)
     case 'stepped-down':
+    case 'outdated':
+    case 'vote-refused':
+    case 'vote-counted':
+    case 'majority':
+    case 'matched':
+    case 'committed':
+    case 'earlier-term':
+    case 'confirmed':
+    case 'stepped-back':
+    case 'rejection-ignored':
+      return describeReplyReason(reason, message, who)
+    case 'refused':
+      return REASONS.refused(who)
+    case 'campaigned':
+      return REASONS.campaigned(who)
+    case 'received':
+      return REASONS.received(who)
+  }
+}
+
+function describeReplyReason(reason: ReplyReason, message: MessageSummary, who: string): string {
+  switch (reason.is) {
+    case 'stepped-down':
       return REASONS.steppedDown(who, reason.term)
     case 'outdated':
       return REASONS.outdated(who)
@@ -67,11 +90,5 @@ export function describeReason(reason: Reason, message: MessageSummary, nameOf: 
       return REASONS.steppedBack(who, reason.nextIndex)
     case 'rejection-ignored':
       return REASONS.rejectionIgnored(who)
-    case 'refused':
-      return REASONS.refused(who)
-    case 'campaigned':
-      return REASONS.campaigned(who)
-    case 'received':
-      return REASONS.received(who)
   }
 }

@@ -34,7 +34,17 @@ export type Reason =
   | { readonly is: 'snapshot-not-needed' }
   /** The follower has `offset` bytes so far. For InstallSnapshotReply: the leader continues from there. */
   | { readonly is: 'snapshot-incomplete'; readonly offset: number }
-  // Replies
+  | ReplyReason
+  // Other messages
+  /** Propose or ReadIndex: the receiver answered with a refusal. */
+  | { readonly is: 'refused' }
+  /** TimeoutNow: the receiver started an election. */
+  | { readonly is: 'campaigned' }
+  /** The message arrived, and involves no decision of the paper. A Propose that the leader took is `appended`. */
+  | { readonly is: 'received' }
+
+/** What a reply made its leader or candidate do. */
+export type ReplyReason =
   /** The reply has a later term. The receiver adopted it and is a follower now. */
   | { readonly is: 'stepped-down'; readonly term: Term }
   /** The reply belongs to an election or a leadership that is over, or a newer reply has overtaken it. */
@@ -56,10 +66,3 @@ export type Reason =
   | { readonly is: 'stepped-back'; readonly nextIndex: Index }
   /** After a rejection, the leader did not step back: entries or a snapshot are already on their way. */
   | { readonly is: 'rejection-ignored' }
-  // Other messages
-  /** Propose or ReadIndex: the receiver answered with a refusal. */
-  | { readonly is: 'refused' }
-  /** TimeoutNow: the receiver started an election. */
-  | { readonly is: 'campaigned' }
-  /** The message arrived, and involves no decision of the paper. A Propose that the leader took is `appended`. */
-  | { readonly is: 'received' }
