@@ -164,6 +164,7 @@
       <div class="clock">
         <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{clock(playhead.at)}</span>
         <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
+        {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
       <div class="legend"><Legend {frame} /></div>
       <PartitionStatus {frame} />
@@ -180,7 +181,6 @@
           onmessage={(message) => showMessages({ message })}
         />
       </div>
-      {#if place === 'window'}{@render messagesButton()}{/if}
       {#if onactions !== undefined}<Tools {frame} chosen={selection.nodes} open={isToolsOpen} {without} {onactions} />{/if}
     {/if}
   </section>
@@ -330,11 +330,9 @@
     grid-row: 2;
     min-height: 0;
   }
+  /* The button is taller than the clock's line, and must not move it. */
   .window .messages {
-    position: absolute;
-    inset-inline-start: var(--s4);
-    top: 2.875rem;
-    z-index: 1;
+    margin-block: -0.5rem;
   }
   .window .side {
     padding: var(--s4) var(--s5);
@@ -470,7 +468,10 @@
       inset: 0;
       grid-row: 3;
     }
-    .window .clock,
+    .window .clock {
+      display: contents;
+    }
+    .window .clock > :not(.messages),
     .time {
       display: none;
     }
@@ -497,7 +498,10 @@
     }
     /* The partition's captions are on the left in every language. */
     .window .messages {
+      position: absolute;
       inset: var(--s1) var(--s1) auto auto;
+      z-index: 1;
+      margin: 0;
     }
     .window .card {
       --inspector-inset: 1.125rem;
