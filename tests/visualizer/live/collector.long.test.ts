@@ -189,7 +189,8 @@ test('a node that another tab of its browser adopts is narrated as gone, then as
 })
 
 test('with two browsers, a killed leader is shown as gone within two seconds, and does nothing until another tab adopts its node', async () => {
-  const tabs = await SimTabs.open(2, 5, 'by turns in two')
+  // Either voter can win the election. With this seed, the adopted node loses.
+  const tabs = await SimTabs.open(1, 5, 'by turns in two')
   const old = tabs.leader!
   const { real: collector, sentences } = readAlong(tabs.pages.find(({ machine }) => machine !== old.page.machine)!)
   await tabs.pass(2_000)
