@@ -89,7 +89,7 @@ test('N17: the front page opens no socket, and openRoom opens its only socket be
   await page.goto(`http://localhost:${server.port}/`)
   await page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
   expect(sockets).toHaveLength(0)
-  const openedAtOnce = await page.evaluate(`import('/flotilla/room.js').then(({ openRoom }) => {
+  const openedAtOnce = await page.evaluate(`import('/flotilla/room.js').then(async ({ openRoom }) => {
     let opened = 0
     window.WebSocket = class extends WebSocket {
       constructor(url) {
@@ -98,6 +98,8 @@ test('N17: the front page opens no socket, and openRoom opens its only socket be
       }
     }
     void openRoom({ start: {}, commands: {} })
+    // Only microtasks run here, and storage answers in a task.
+    for (let turn = 0; turn < 10; turn++) await null
     return opened
   })`)
   expect(openedAtOnce).toBe(1)

@@ -132,7 +132,8 @@ test('exports of Vikunja and Joplin, and a table with a date before its done col
         .setInputFiles(paths.map((path) => join(EXPORTS, path)))
       return readPreview(page)
     }
-    const tasks = ['Bleed the radiators', '✓Pay the rent', 'Oil the door', 'Sow beans']
+    // Each project becomes a section.
+    const tasks = ['Flat', 'Bleed the radiators', '✓Pay the rent', 'Oil the door', 'Garden', 'Sow beans']
     expect(await previewOfExport('vikunja.zip')).toEqual(tasks)
     expect(await previewOfExport('vikunja-2021.zip')).toEqual(tasks)
     expect(await previewOfExport('date-before-done.csv')).toEqual(['Milk', '✓Bread', 'Eggs'])

@@ -14,7 +14,7 @@ export interface ReleasedPrograms {
   remove(): void
 }
 
-/** Unpacks the programs inside `node_modules`, where the server finds its packages. */
+/** Unpacks the programs inside `node_modules`, where the server finds its packages. Only it still needs `@scure/base`. */
 export function unpackReleasedPrograms(): ReleasedPrograms {
   const cache = join(import.meta.dirname, '../../node_modules/.cache')
   mkdirSync(cache, { recursive: true })
