@@ -460,7 +460,7 @@
       padding-bottom: calc(4rem + env(safe-area-inset-bottom));
     }
     .window .water {
-      flex: 1 0 15.625rem;
+      flex: 1 0 14rem;
       grid-template-rows: 0 minmax(0, 1fr) auto;
     }
     .window .legend {

@@ -35,6 +35,7 @@ import { LOG_REPAIR } from './log-repair.ts'
 import { FIGURE_8 } from './figure-8.ts'
 import { MEMBERSHIP } from './membership.ts'
 import { SNAPSHOT } from './snapshot.ts'
+import { isPreVote } from '../../../shared/trace/message-summary.ts'
 import type { DrawnNode, Edit, ClusterFrame, Participant } from '../../../shared/trace/types.ts'
 
 const ELECTION: Scenario = {
@@ -49,7 +50,10 @@ const ELECTION: Scenario = {
     },
     {
       text: ({ says }) => says.election.timers,
-      until: ({ now }) => candidateIn(now) !== null,
+      // A candidate saves its vote before it sends anything, and the next step must show the requests.
+      until: ({ now, events }) =>
+        candidateIn(now) !== null &&
+        events.some((event) => event.is === 'turn' && event.said.some((sent) => sent.type === 'RequestVote' && !isPreVote(sent))),
     },
     {
       text: (context) => context.says.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
