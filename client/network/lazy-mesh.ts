@@ -3,7 +3,7 @@
  * it has loaded, no peers are known.
  */
 import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
-import type { IceServer, KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import type { IceServer, KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import type { OpenMeshOptions } from './open-mesh.ts'
@@ -65,7 +65,7 @@ export class LazyMesh implements Transport {
   get keepStatus(): KeepStatus {
     return this.#mesh?.keepStatus ?? {}
   }
-  keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+  keep(request: KeepRequest): Promise<KeepFailure | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
   }
   pathTo(tab: TabId): PeerPath {

@@ -15,8 +15,8 @@ import {
   type IceServer,
   type Joined,
   type JoinRequest,
+  type KeepFailure,
   type KeepRequest,
-  type SignalingRefusal,
   type ServerToClient,
   type SignalRequest,
 } from '../signaling.ts'
@@ -155,12 +155,11 @@ class SignalingSession {
     this.#socket.connect()
   }
 
-  async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
-    const answer: unknown = await this.#socket
+  keep(request: KeepRequest): Promise<KeepFailure | null> {
+    return this.#socket
       .timeout(KEEP_TIMEOUT)
       .emitWithAck('keep', request)
-      .catch(() => ({ ok: false, refusal: 'not-stored' }))
-    return readRefusal(answer)
+      .then(readRefusal, () => 'no-reply')
   }
 
   close(): void {

@@ -7,7 +7,7 @@ import { hasKnownLeader } from '../host/hosted-nodes.ts'
 import type { Clock, Millis, NodeId } from '../host/ports.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isQuorum } from '../raft/quorum.ts'
-import type { KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
+import type { KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
 
 export interface RememberedStop {
   /** See `KeepDecision`. Until the server has answered, a lower bound for the number of its decision. */
@@ -22,7 +22,7 @@ interface KeepRequestsPorts {
   readonly server: {
     /** The server's latest status. Every message from the server yields a new object. */
     readonly keepStatus: KeepStatus
-    keep(request: KeepRequest): Promise<SignalingRefusal | null>
+    keep(request: KeepRequest): Promise<KeepFailure | null>
   }
   readonly secret: string
   /** Persisted across page loads, and shared by the tabs of a browser. */
@@ -53,7 +53,7 @@ export class KeepRequests {
   }
 
   /** Asks the server to keep the list. `missing`: the nodes of keepers that are not connected. */
-  async keep(missing: readonly NodeId[]): Promise<SignalingRefusal | null> {
+  async keep(missing: readonly NodeId[]): Promise<KeepFailure | null> {
     const { server, stop } = this.#ports
     const hadList = server.keepStatus.keeps === true
     const refusal = await this.#send({ on: true })
@@ -65,7 +65,7 @@ export class KeepRequests {
   }
 
   /** Asks the server to stop keeping the list. `nodes`: the nodes of its keepers, connected or not. */
-  async stop(nodes: readonly NodeId[]): Promise<SignalingRefusal | null> {
+  async stop(nodes: readonly NodeId[]): Promise<KeepFailure | null> {
     const { server, stop } = this.#ports
     const least = (server.keepStatus.decidedAt ?? 0) + 1
     // Remember the Stop first, because the page may close before the reply.
@@ -73,7 +73,8 @@ export class KeepRequests {
     this.#replaced = []
     const refusal = await this.#send({ on: false })
     const { keeps, decidedAt = least } = server.keepStatus
-    if (refusal !== null && keeps === true) stop.value = null
+    // Closing the page disconnects the socket, which ends the request with `no-reply` while the status is still the old one.
+    if (refusal !== null && refusal !== 'no-reply' && keeps === true) stop.value = null
     else if (keeps === false) stop.value = { at: decidedAt, nodes }
     this.#check()
     return refusal
@@ -99,7 +100,7 @@ export class KeepRequests {
     this.#cancelCheck?.()
   }
 
-  async #send(request: Omit<KeepRequest, 'secret'>): Promise<SignalingRefusal | null> {
+  async #send(request: Omit<KeepRequest, 'secret'>): Promise<KeepFailure | null> {
     const { server, secret } = this.#ports
     this.#inFlight++
     const refusal = await server.keep({ ...request, secret })

@@ -4,7 +4,7 @@
  */
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import type { Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
+import type { Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
 import { Topology, TOPOLOGY_RULES } from './topology.ts'
 import { MeshFaults } from './fault-switch.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
@@ -97,7 +97,7 @@ export class Mesh implements Transport {
   }
 
   /** See `SignalingClient.keep`. */
-  async keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+  async keep(request: KeepRequest): Promise<KeepFailure | null> {
     const refusal = await (this.#signaling?.keep?.(request) ?? 'no-keeper')
     // An older server sends no `kept` event, so derive the status from its answer.
     if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })

@@ -1,7 +1,7 @@
 /** The interfaces beneath the mesh (data channel, signaling client, same-browser channel), so that it can be tested without a browser. */
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
-import type { IceServer, Joined, KeepRequest, KeepStatus, SignalingRefusal } from '../signaling.ts'
+import type { IceServer, Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
 import type { Candidate } from './signals.ts'
 
 export type ChannelSignal =
@@ -63,7 +63,7 @@ export interface SignalingClient {
    * Asks the signaling server to keep the list or to stop keeping it. Resolves to the refusal, or null on success. A keeper never calls
    * this.
    */
-  keep?(request: KeepRequest): Promise<SignalingRefusal | null>
+  keep?(request: KeepRequest): Promise<KeepFailure | null>
   close(): void
 }
 

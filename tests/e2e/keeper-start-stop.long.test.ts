@@ -43,12 +43,15 @@ async function restartAfter(change: () => void): Promise<void> {
 
 const keepsNothing = async (): Promise<boolean> => /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
 
-test('K12: a user who stops the keeper and closes the page at once can edit on the next visit', () =>
+test('K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit', () =>
   environment.play(async (scenario) => {
     const tab = await keptList(scenario, 'Closed at once')
     const { link } = tab
-    await (await share(tab)).getByRole('button', { name: 'Stop keeping it there' }).click()
-    await tab.close()
+    const sheet = await share(tab)
+    await site.whileSuspended(async () => {
+      await sheet.getByRole('button', { name: 'Stop keeping it there' }).click()
+      await tab.close()
+    })
     const again = await scenario.open('ann', 'Ann again', link)
     await again.add('Lamp')
     await untilAgreed(scenario, again, 'Tent', 'Lamp')

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Host } from '../../shared/host/host.ts'
 import { KeepRequests, type RememberedStop } from '../../shared/keeper/keep-requests.ts'
-import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import type { KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import { draw } from '../support/cluster.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
@@ -22,7 +22,7 @@ function tabWith(voters: readonly string[], keepStatus: KeepStatus, remembered: 
   }
   const server = {
     keepStatus,
-    refusal: null as SignalingRefusal | null,
+    refusal: null as KeepFailure | null,
     sent: [] as KeepRequest[],
     async keep(request: KeepRequest) {
       server.sent.push(request)
@@ -58,6 +58,22 @@ test('K12: a Stop that the server refused is not remembered, and no new cluster 
   await requests.stop(['K'])
   await clock.pass(60_000)
   expect([client.forced, stop.value]).toEqual([0, null])
+})
+
+test.each([
+  ['forces a new cluster if the server carried it out', { keeps: false, decidedAt: 900 }, []],
+  ['repeats it if the server never received it', { ...KEPT }, [{ secret: 'secret', on: false, repeats: 101 }]],
+])('K12: after a Stop without a reply, a tab that reconnects %s', async (_, status, repeated) => {
+  const { clock, client, server, requests } = tabWith(['K'], KEPT)
+  server.refusal = 'no-reply'
+  await requests.stop(['K'])
+  await clock.pass(60_000)
+  expect(client.forced).toBe(0)
+  server.refusal = null
+  server.keepStatus = status
+  requests.update()
+  await clock.pass(60_000)
+  expect([client.forced, server.sent.slice(1)]).toEqual([1, repeated])
 })
 
 test('K12: on its next visit, the browser that pressed Stop forces a new cluster only after the server confirms the Stop', async () => {

@@ -16,7 +16,7 @@ import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { CommandResult } from '../../shared/list/commands.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
-import type { KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
 import { createSecret } from '../../shared/wire/share-link.ts'
 
 interface NodeBrowserOptions {
@@ -129,7 +129,7 @@ export class NodeTab {
   }
 
   /** Asks the keeper to keep or forget the list. Returns the server's refusal, or null on success. */
-  async keep(on: boolean, secret = this.#secret, replaces?: string): Promise<SignalingRefusal | null> {
+  async keep(on: boolean, secret = this.#secret, replaces?: string): Promise<KeepFailure | null> {
     await this.until(({ client }) => client.status.signaling === 'up')
     return this.#mesh.keep({ secret, on, ...(replaces !== undefined && { replaces }) })
   }

@@ -26,6 +26,8 @@ export interface SiteProcess extends Site {
   kill(): Promise<void>
   /** Stops the server if it is running and starts it on the same port. SIGTERM allows a graceful shutdown. */
   restart(how?: 'SIGTERM' | 'SIGKILL'): Promise<void>
+  /** Suspends the server with SIGSTOP while `action` runs. It then handles what has arrived in the meantime. */
+  whileSuspended(action: () => Promise<void>): Promise<void>
 }
 
 /** Starts an in-process server. It serves the page in DIST if that is set, and otherwise builds the page if its sources changed. */
@@ -62,6 +64,10 @@ export async function serveSiteProcess(
     async restart(how = 'SIGKILL') {
       await end(how)
       ;({ child, port } = await start(port))
+    },
+    async whileSuspended(action) {
+      child.kill('SIGSTOP')
+      await action().finally(() => child.kill('SIGCONT'))
     },
   }
 }

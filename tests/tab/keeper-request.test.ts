@@ -1,7 +1,7 @@
 /** The keeper's status on the page, and the Keep and Stop buttons. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { KeeperControl } from '../../client/tab/keeper-request.ts'
-import type { KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
+import type { KeepFailure, KeepStatus } from '../../shared/signaling.ts'
 
 beforeEach(() => void vi.stubGlobal('isSecureContext', true))
 afterAll(() => vi.unstubAllGlobals())
@@ -11,10 +11,10 @@ const keeper = { id: '00000000aa', device: 'server', reach: 'up', role: 'leader'
 const missing = { ...keeper, id: 'old node', reach: 'lost', role: 'follower' }
 
 function pageWith(keepStatus: KeepStatus) {
-  const server = { keepStatus, refusal: null as SignalingRefusal | null }
+  const server = { keepStatus, refusal: null as KeepFailure | null }
   const status = { peers: [{ tab: keeper.id, nodes: ['node'] }], majority: true, signaling: 'up' as 'up' | 'down' }
   const request = (keeps: boolean) =>
-    vi.fn<(nodes: readonly string[]) => Promise<SignalingRefusal | null>>(async () => {
+    vi.fn<(nodes: readonly string[]) => Promise<KeepFailure | null>>(async () => {
       if (server.refusal === null) server.keepStatus = { keeps, decidedAt: 1 }
       return server.refusal
     })

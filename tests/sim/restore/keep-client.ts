@@ -5,7 +5,7 @@ import { KeepRequests, type RememberedStop } from '../../../shared/keeper/keep-r
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import { configurationOf } from '../../../shared/raft/node.ts'
 import { membersOf } from '../../../shared/raft/quorum.ts'
-import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../../shared/signaling.ts'
+import type { KeepFailure, KeepRequest, KeepStatus } from '../../../shared/signaling.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import type { SimKeeper } from './keeper.ts'
@@ -53,13 +53,13 @@ export class KeepClient {
     })
   }
 
-  keep(request: KeepRequest): Promise<SignalingRefusal | null> {
+  keep(request: KeepRequest): Promise<KeepFailure | null> {
     const { simulation } = this.#deployment
     const server = this.#server
     return new Promise((resolve) => {
-      const answer = (refusal: SignalingRefusal | null): void => this.#page.answer(() => resolve(refusal))
+      const answer = (refusal: KeepFailure | null): void => this.#page.answer(() => resolve(refusal))
       const handle = (): void => {
-        if (server?.isRunning !== true) return answer('not-stored')
+        if (server?.isRunning !== true) return answer('no-reply')
         if (!server.isReady) return void simulation.after(50, handle)
         const decision = decideOn(request, server.decision, this.#page.clock.wall())
         if (decision !== null) server.apply(decision)
@@ -69,7 +69,7 @@ export class KeepClient {
       const answerWhenDone = (): void => {
         if (server!.isReady) answer(null)
         else if (server!.isRunning) simulation.after(50, answerWhenDone)
-        else answer('not-stored')
+        else answer('no-reply')
       }
       simulation.after(10, handle)
     })
