@@ -535,7 +535,7 @@ export interface ItemEvent {
 /** The history of an agreed item. Pending items have none. */
 export interface ItemHistory {
   /** The newest first. */
-  readonly deeds: readonly ItemEvent[]
+  readonly events: readonly ItemEvent[]
   /** False if older events were dropped. */
   readonly isWhole: boolean
 }

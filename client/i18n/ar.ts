@@ -48,7 +48,7 @@ const DID = {
   restored: 'الاستعادة',
 } as const
 /** Verbal nouns that precede an object, as in "إضافة 3 عناصر". */
-const DEED = {
+const VERBAL_NOUNS = {
   added: 'إضافة',
   edited: 'تعديل',
   finished: 'إنجاز',
@@ -622,18 +622,18 @@ export const ar: Texts = {
     'not-unticked': 'لم تُزل أي علامة',
   },
 
-  deeds: {
+  events: {
     didThis: (who, did) => `${DID[did]}: ${who}`,
     youDidThis: (did) => `${DID[did]}: أنت`,
-    withTime: (deed, when) => `${deed}، ${when}`,
+    withTime: (event, when) => `${event}، ${when}`,
     madeBy: (parts) => parts.map(({ did, who }) => `${DID[did]}: ${who ?? 'أنت'}`).join('، '),
     sum: (since, people) => {
-      const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
-        did === 'renamed' ? 'تغيير اسم القائمة' : did === 'sorted' ? 'ترتيب القائمة' : `${DEED[did]} ${ofItems(n)}`
-      return `منذ ${since}: ${people.map(({ who, did }) => `${list(did.map(deed), 'and')} (${who ?? 'شخص ما'})`).join('، ')}`
+      const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
+        did === 'renamed' ? 'تغيير اسم القائمة' : did === 'sorted' ? 'ترتيب القائمة' : `${VERBAL_NOUNS[did]} ${ofItems(n)}`
+      return `منذ ${since}: ${people.map(({ who, did }) => `${list(did.map(describe), 'and')} (${who ?? 'شخص ما'})`).join('، ')}`
     },
     changes: (since, n, names) => `منذ ${since}: ${changes(n)}${names === '' ? '' : ` (${names})`}`,
-    says: (who, did, what) => `${who ?? 'أنت'}: ${DEED[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
+    says: (who, did, what) => `${who ?? 'أنت'}: ${VERBAL_NOUNS[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
     theList: 'القائمة',
     editsAgreed: (edits) => `تم تأكيد ${ofChanges(edits)}.`,
   },

@@ -634,15 +634,15 @@ export const de: Texts = {
     'not-unticked': 'Kein Haken entfernt',
   },
 
-  deeds: {
+  events: {
     didThis: (who, did) => `${who} hat das ${DID[did]}`,
     youDidThis: (did) => `Du hast das ${DID[did]}`,
-    withTime: (deed, when) => `${deed}, ${when}`,
+    withTime: (event, when) => `${event}, ${when}`,
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} von ${who ?? 'dir'}`).join(', ')),
     sum: (since, people) => {
-      const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
+      const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
         did === 'renamed' ? 'die Liste umbenannt' : did === 'sorted' ? 'die Liste sortiert' : `${number(n)} ${DID[did]}`
-      return `Seit ${since}: ${people.map(({ who, did }) => `${who ?? 'jemand'} hat ${list(did.map(deed), 'and')}`).join(', ')}`
+      return `Seit ${since}: ${people.map(({ who, did }) => `${who ?? 'jemand'} hat ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Seit ${since}: ${changes(n)}${names === '' ? '' : ` von ${names}`}`,
     says: (who, did, what) =>

@@ -669,12 +669,12 @@ export const en = {
   },
 
   /** Descriptions of history events. */
-  deeds: {
+  events: {
     /** Shown in an item's margin. */
     didThis: (who: string, did: Verb) => `${who} ${VERBS[did]} this`,
     youDidThis: (did: Verb) => `You ${VERBS[did]} this`,
     /** Joins an event and its time: "Ben changed this, yesterday". */
-    withTime: (describe: string, when: string) => `${describe}, ${when}`,
+    withTime: (event: string, when: string) => `${event}, ${when}`,
     /** "Added by Ben, changed by you". A null `who` is the current user. */
     madeBy: (parts: readonly { readonly did: Verb; readonly who: string | null }[]) =>
       capitalize(parts.map(({ did, who }) => `${VERBS[did]} by ${who ?? 'you'}`).join(', ')),

@@ -628,15 +628,15 @@ export const es: Texts = {
     'not-unticked': 'No se ha desmarcado nada',
   },
 
-  deeds: {
+  events: {
     didThis: (who, did) => `${who} lo ha ${DID[did]}`,
     youDidThis: (did) => `Lo has ${DID[did]}`,
-    withTime: (deed, when) => `${deed}, ${when}`,
+    withTime: (event, when) => `${event}, ${when}`,
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} por ${who ?? 'ti'}`).join(', ')),
     sum: (since, people) => {
-      const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
+      const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
         did === 'renamed' ? 'renombrado la lista' : did === 'sorted' ? 'ordenado la lista' : `${DID[did]} ${number(n)}`
-      return `Desde ${since}: ${people.map(({ who, did }) => `${who ?? 'alguien'} ha ${list(did.map(deed), 'and')}`).join(', ')}`
+      return `Desde ${since}: ${people.map(({ who, did }) => `${who ?? 'alguien'} ha ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Desde ${since}: ${changes(n)}${names === '' ? '' : ` de ${names}`}`,
     says: (who, did, what) => `${who === null ? 'Has' : `${who} ha`} ${DID[did]} ${did === 'renamed' ? `la lista: ${what}` : what}.`,

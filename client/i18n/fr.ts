@@ -635,19 +635,19 @@ export const fr: Texts = {
     'not-unticked': 'Rien n’a été décoché',
   },
 
-  deeds: {
+  events: {
     didThis: (who, did) => `${who} l’a ${DID[did]}`,
     youDidThis: (did) => `Vous l’avez ${DID[did]}`,
-    withTime: (deed, when) => `${deed}, ${when}`,
+    withTime: (event, when) => `${event}, ${when}`,
     madeBy: (parts) => capital(parts.map(({ did, who }) => `${DID[did]} par ${who ?? 'vous'}`).join(', ')),
     sum: (since, people) => {
-      const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
+      const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
         did === 'renamed'
           ? 'renommé la liste'
           : did === 'sorted'
             ? 'trié la liste'
             : `${DID[did]} ${plural(n, { one: `${number(n)} élément`, other: `${number(n)} éléments` })}`
-      return `Depuis ${since} : ${people.map(({ who, did }) => `${who ?? 'quelqu’un'} a ${list(did.map(deed), 'and')}`).join(', ')}`
+      return `Depuis ${since} : ${people.map(({ who, did }) => `${who ?? 'quelqu’un'} a ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Depuis ${since} : ${changes(n)}${names === '' ? '' : ` par ${names}`}`,
     says: (who, did, what) => `${who === null ? 'Vous avez' : `${who} a`} ${DID[did]} ${did === 'renamed' ? `la liste : ${what}` : what}.`,

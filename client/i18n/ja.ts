@@ -599,15 +599,15 @@ export const ja: Texts = {
     'not-unticked': 'チェックを外した項目はありません',
   },
 
-  deeds: {
+  events: {
     didThis: (who, did) => `${who}が${DID[did]}`,
     youDidThis: (did) => `あなたが${DID[did]}`,
-    withTime: (deed, when) => `${when}、${deed}`,
+    withTime: (event, when) => `${when}、${event}`,
     madeBy: (parts) => parts.map(({ did, who }) => `${DID[did]}：${who ?? 'あなた'}`).join('、'),
     sum: (since, people) => {
-      const deed = ([did, n]: readonly [keyof typeof DID, number]): string =>
+      const describe = ([did, n]: readonly [keyof typeof DID, number]): string =>
         did === 'renamed' ? 'リストの名前を変更' : did === 'sorted' ? 'リストを並べ替え' : `${number(n)}件を${DID[did]}`
-      return `${since}から：${people.map(({ who, did }) => `${who ?? '誰か'}が${list(did.map(deed), 'and')}`).join('、')}`
+      return `${since}から：${people.map(({ who, did }) => `${who ?? '誰か'}が${list(did.map(describe), 'and')}`).join('、')}`
     },
     changes: (since, n, names) => `${since}から：${names === '' ? '' : `${names}による`}${number(n)}件の変更`,
     says: (who, did, what) =>

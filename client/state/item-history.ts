@@ -21,18 +21,18 @@ const CHANGES = {
 export function historyOf(slot: Slot, past: ListHistory, personOf: (command: CommandId) => Person | null): ItemHistory {
   const { id, revision, text: now } = slot.item
   const known = past.of(id)
-  const deeds: ItemEvent[] = []
+  const events: ItemEvent[] = []
   let text = now
   for (const { did, by, at, was } of known.toReversed()) {
     // Skip an edit that was changed back to the same text.
-    if (was !== text) deeds.push({ did, by: personOf(by), at: timeOf(at), text: was === null ? null : text })
+    if (was !== text) events.push({ did, by: personOf(by), at: timeOf(at), text: was === null ? null : text })
     text = was ?? text
   }
   // Below level 4 only the last change of each kind is known, without its time.
   for (const what of ['holder', 'presence', 'done', 'text'] as const) {
     const by = changedBy(slot, what)
     if (by !== id && !known.some(({ did }) => CHANGES[did] === what))
-      deeds.push({
+      events.push({
         did: what === 'done' ? lastTickOf(slot, past) : stateOf(slot, what),
         by: personOf(by),
         at: null,
@@ -41,9 +41,9 @@ export function historyOf(slot: Slot, past: ListHistory, personOf: (command: Com
   }
   const isWhole = past.isWhole(id)
   const isFirst = isWhole || revision === 1
-  if (!isFirst && text !== now) deeds.push({ did: 'earlier', by: null, at: null, text })
-  deeds.push({ did: 'added', by: personOf(id), at: timeOf(past.addedAt(id)), text: isFirst ? text : null })
-  return { deeds, isWhole }
+  if (!isFirst && text !== now) events.push({ did: 'earlier', by: null, at: null, text })
+  events.push({ did: 'added', by: personOf(id), at: timeOf(past.addedAt(id)), text: isFirst ? text : null })
+  return { events, isWhole }
 }
 
 /** The commands that give an item an earlier text again, and restore it if it is deleted. */

@@ -36,7 +36,7 @@ class HistoryFixture {
 
   /** The history as lines such as `ben edited 105: oat milk`. */
   get told(): readonly string[] {
-    return this.history.deeds.map(({ by, did, at, text }) => {
+    return this.history.events.map(({ by, did, at, text }) => {
       const time = at === null ? '' : ` ${at / MINUTE_MS}`
       return `${by?.name ?? 'somebody'} ${did}${time}${text === null ? '' : `: ${text}`}`
     })
@@ -70,7 +70,7 @@ test('a history timestamp in the future is capped at the current time', () => {
   const fixture = new HistoryFixture().do('ada', add)
   const before = Date.now()
   fixture.list.apply(PAST_LEVEL, { type: 'check', id: MILK, done: true, at: Number.MAX_SAFE_INTEGER }, { id: 'ben.9' })
-  const at = fixture.history.deeds[0]!.at!
+  const at = fixture.history.events[0]!.at!
   expect(before <= at && at <= Date.now()).toBe(true)
 })
 

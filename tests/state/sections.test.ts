@@ -90,7 +90,7 @@ test('the history of a heading that became an item does not say that it was unti
   edits.convert(id('Dairy'), false)
   expect(await agreed()).toBe('Dairy')
   const { order, past } = client.replica.agreed
-  expect(historyOf(order.find(id('Dairy'))!, past!, () => null).deeds.map(({ did }) => did)).toEqual(['edited', 'added'])
+  expect(historyOf(order.find(id('Dairy'))!, past!, () => null).events.map(({ did }) => did)).toEqual(['edited', 'added'])
 })
 
 test('a heading moves with its items in one command, and is deleted without them', async () => {

@@ -18,7 +18,7 @@ function labelsIn(markdown: string): readonly string[] {
 }
 
 /** The docs write a label's parameter as an ellipsis. The activity summaries take arrays, and are no labels. */
-const PAGE_TEXTS = [...entriesOf({ ...en, deeds: {} }).values()].map((entry) => filled(entry).replace('⟨0⟩', '…'))
+const PAGE_TEXTS = [...entriesOf({ ...en, events: {} }).values()].map((entry) => filled(entry).replace('⟨0⟩', '…'))
 const VISUALIZER_TEXTS = [...entriesOf(visualizer).values()].filter((entry) => typeof entry === 'string')
 const LABELS = new Set([...PAGE_TEXTS, ...VISUALIZER_TEXTS].map(withoutEllipsis))
 

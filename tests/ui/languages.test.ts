@@ -11,7 +11,7 @@ import { entriesOf, filled } from './dictionary-entries.ts'
 
 const OTHERS: readonly (readonly [code: string, texts: Texts])[] = Object.entries({ ar, de, es, fr, ja })
 /** These entries take arrays as arguments, and have their own test. */
-const ARRAY_ENTRIES = new Set(['deeds.madeBy', 'deeds.sum'])
+const ARRAY_ENTRIES = new Set(['events.madeBy', 'events.sum'])
 
 /** Arguments that are a device kind are translated, so they do not appear verbatim. */
 const isDeviceKind = (path: string, mark: string): boolean =>
@@ -75,8 +75,8 @@ describe.each(OTHERS)('%s', (code, texts) => {
       { who: 'Ben', did: 'added' },
       { who: null, did: 'edited' },
     ] as const
-    expect(texts.deeds.madeBy(parts)).toContain('Ben')
-    const sum = texts.deeds.sum('SINCE', [{ who: 'Ben', did: [['added', 3] as const, ['renamed', 1] as const] }])
+    expect(texts.events.madeBy(parts)).toContain('Ben')
+    const sum = texts.events.sum('SINCE', [{ who: 'Ben', did: [['added', 3] as const, ['renamed', 1] as const] }])
     for (const part of ['SINCE', 'Ben', '3']) expect(sum).toContain(part)
   })
 })

@@ -9,22 +9,22 @@
 
   let { history, says, me, onuse, onclose }: HistoryProps = $props()
 
-  let text = $derived(says ?? history.deeds.find((event) => event.text !== null)?.text ?? '')
+  let text = $derived(says ?? history.events.find((event) => event.text !== null)?.text ?? '')
 </script>
 
 <Sheet title={HISTORY.title} label={historyLabel(text)} {onclose}>
   <ol aria-label={HISTORY.title}>
-    {#each history.deeds as deed, i (history.deeds.length - i)}
+    {#each history.events as event, i (history.events.length - i)}
       <li>
         <span class="flag"
-          >{#if deed.by !== null}<Flag flag={deed.by.flag} size={16} />{/if}</span
+          >{#if event.by !== null}<Flag flag={event.by.flag} size={16} />{/if}</span
         >
         <span class="text">
-          {#if deed.text !== null}<span dir="auto" translate="no">{deed.text}</span>{/if}
-          <small><UserText words={historyEventText(deed, me, Date.now())} /></small>
+          {#if event.text !== null}<span dir="auto" translate="no">{event.text}</span>{/if}
+          <small><UserText words={historyEventText(event, me, Date.now())} /></small>
         </span>
-        {#if deed.text !== null && deed.text !== says}
-          {@const earlier = deed.text}
+        {#if event.text !== null && event.text !== says}
+          {@const earlier = event.text}
           <button type="button" class="button small line" aria-label={restoreLabel(earlier)} onclick={() => onuse(earlier)}
             >{DELETED.back}</button
           >

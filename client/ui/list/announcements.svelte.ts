@@ -15,7 +15,7 @@ const BATCH_MS = 3_000
 const LONG_MS = 2_000
 
 const CLUSTER = textsOf('cluster')
-const EVENT_TEXTS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('events')
 
 /** Summarizes changes, as in "Ben added Rope. Chi finished 2 items." Includes changes that `me` made in another tab. */
 export function describeActivity(activity: readonly ActivityEntry[], me: PersonId): string {

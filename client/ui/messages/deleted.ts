@@ -4,7 +4,7 @@ import type { DeletedItem, Millis } from '../../view.ts'
 import { short, when, authorName } from './general.ts'
 
 export const DELETED = textsOf('deleted')
-const EVENT_TEXTS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('events')
 
 /** "Ben deleted this, yesterday" */
 export function deletedByText({ by, at }: Pick<DeletedItem, 'by' | 'at'>, now: Millis): string {

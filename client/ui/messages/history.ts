@@ -4,7 +4,7 @@ import type { ItemEvent, Millis, Person } from '../../view.ts'
 import { when, authorName } from './general.ts'
 
 export const HISTORY = textsOf('history')
-const EVENT_TEXTS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('events')
 
 /** "Ben changed this, yesterday" */
 export function historyEventText({ did, by, at }: ItemEvent, me: Person, now: Millis): string {

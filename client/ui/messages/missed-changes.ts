@@ -3,7 +3,7 @@ import { textsOf } from '../../i18n/language.svelte.ts'
 import type { Contribution, ActivityEntry, Millis, Person } from '../../view.ts'
 import { listUsers, nameOf, since, authorName } from './general.ts'
 
-const EVENT_TEXTS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('events')
 /** The most phrases such as "added 3" that fit in the summary line. */
 const PARTS_MAX = 3
 

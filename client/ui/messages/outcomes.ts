@@ -6,7 +6,7 @@ import { isolate } from './user-text.ts'
 
 const TOASTS = textsOf('toasts')
 const FORMAT = textsOf('format')
-const EVENT_TEXTS = textsOf('deeds')
+const EVENT_TEXTS = textsOf('events')
 
 /** More items than this are counted instead of named. */
 const NAMED_MAX = 3

@@ -124,7 +124,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
 const HISTORIES = {
   long: {
     isWhole: false,
-    deeds: [
+    events: [
       { by: BEN, did: 'edited', at: Date.now() - 60_000, text: 'Tent, the big one' },
       { by: ANA, did: 'reopened', at: Date.now() - DAY, text: null },
       { by: CHI, did: 'finished', at: Date.now() - DAY, text: null },
@@ -133,7 +133,7 @@ const HISTORIES = {
       { by: BEN, did: 'added', at: NOON, text: null },
     ],
   },
-  short: { isWhole: true, deeds: [{ by: ANA, did: 'added', at: NOON, text: 'Hammock' }] },
+  short: { isWhole: true, events: [{ by: ANA, did: 'added', at: NOON, text: 'Hammock' }] },
 } as const
 
 const readOnly = { can: { edit: false, take: false, sections: false, undo: null, redo: null } } as const
