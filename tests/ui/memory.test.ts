@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { Duplicates } from '../../client/ui/list/duplicates.ts'
 import { Memory } from '../../client/ui/list/memory.ts'
-import { endOfSection, inSections, typedLines } from '../../client/ui/list/placement.ts'
+import { inSections, typedLines } from '../../client/ui/list/placement.ts'
+import { movedWith } from '../../client/ui/rows/sections.ts'
 import type { Item, RememberedItem } from '../../client/view.ts'
 
 /** Each item's id is its text as given. */
@@ -94,5 +95,5 @@ test('a heading and an item with the same text are no duplicates', () => {
 
 test('a section ends before the next heading', () => {
   const all = items('Dairy:', 'Milk', 'Tins:', 'Bakery:', 'Rolls')
-  expect(['Dairy:', 'Tins:', 'Bakery:'].map((id) => endOfSection(all, id))).toEqual(['Milk', 'Tins:', 'Rolls'])
+  expect(['Dairy:', 'Tins:', 'Bakery:'].map((id) => movedWith(all, id).at(-1)?.id)).toEqual(['Milk', 'Tins:', 'Rolls'])
 })

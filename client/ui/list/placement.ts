@@ -3,7 +3,7 @@ import type { Duplicates } from './duplicates.ts'
 import type { Memory } from './memory.ts'
 import { linesOf } from '../rows/order.ts'
 import { parseHeading } from '../../text/heading.ts'
-import type { Item, ItemId, NewItem } from '../../view.ts'
+import type { ItemId, NewItem } from '../../view.ts'
 
 /** Like `linesOf`, but a line such as "Dairy:" becomes a heading. */
 export function typedLines(text: string): readonly NewItem[] {
@@ -30,12 +30,4 @@ export function inSections(lines: readonly NewItem[], { memory, list, last, chos
     const section = memory.headingOf(line.text, list)?.id ?? chosen
     return section === null || section === last ? line : { ...line, section }
   })
-}
-
-/** The last row of a heading's section, which is the heading itself if the section is empty. */
-export function endOfSection(items: readonly Item[], heading: ItemId): ItemId {
-  let at = items.findIndex(({ id }) => id === heading)
-  if (at < 0) return heading
-  while (at + 1 < items.length && items[at + 1]!.heading !== true) at++
-  return items[at]!.id
 }

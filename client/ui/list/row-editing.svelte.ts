@@ -4,12 +4,13 @@ import { Drafts } from './drafts.svelte.ts'
 import { duplicateKey, Duplicates } from './duplicates.ts'
 import { Folds } from './folds.svelte.ts'
 import { ItemIndex } from './item-index.ts'
-import { endOfSection, typedLines } from './placement.ts'
+import { typedLines } from './placement.ts'
 import { keyOf } from '../../storage/web-storage.ts'
 import { rebaseEdit, hasTyped, joinLines, resumeEdit, editBase, type EditedItem, type Editing } from '../rows/editing.ts'
 import { Ghost } from '../rows/ghost.ts'
 import { linesOf, predecessor } from '../rows/order.ts'
 import { RowStates } from '../rows/row-states.svelte.ts'
+import { movedWith } from '../rows/sections.ts'
 import { SteadyOrder, focusOn, rowOf } from '../rows/steady-order.svelte.ts'
 import { clean } from '../../text/clean.ts'
 import type { Additions, Item, ItemId, NewItem, Action } from '../../view.ts'
@@ -125,7 +126,7 @@ export abstract class RowEditing {
       if (editing.text.trim() === '' || editing.isAdded) return
       // The draft row continues in the section of a heading that the list has already.
       const same = this.duplicates.findTyped(editing.text)
-      const after = same?.heading ? endOfSection(this.items, same.id) : editing.after
+      const after = same?.heading ? (movedWith(this.items, same.id).at(-1) ?? same).id : editing.after
       this.add(editing.after, typedLines(editing.text))
       this.editing = { ...editing, after, text: '', from: '', caret: 0 }
       return

@@ -16,8 +16,8 @@ import type {
   View,
   Action,
 } from '../../../client/view.ts'
-import { endOfSection } from '../../../client/ui/list/placement.ts'
 import { moved } from '../../../client/ui/rows/order.ts'
+import { movedWith } from '../../../client/ui/rows/sections.ts'
 import { clusterOfOne } from './people.ts'
 import { AGREED, heldBy, LINK, list } from './screens.ts'
 
@@ -188,7 +188,7 @@ export class FakeList {
       const all = items.toSpliced(at, 0, ...here)
       for (const { section, ...item } of added) {
         if (section === undefined) continue
-        const last = endOfSection(all, section)
+        const last = movedWith(all, section).at(-1)?.id
         all.splice(all.findIndex(({ id }) => id === last) + 1, 0, item)
       }
       return all
