@@ -3,7 +3,7 @@
  * clusters.
  */
 import { commonLevel } from '../host/applier.ts'
-import type { Millis } from '../host/ports.ts'
+import type { Millis, NodeId } from '../host/ports.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
@@ -26,6 +26,8 @@ export interface ListWatch extends SupervisorEvents<CommandResult> {
   /** Every command in the log, in order. */
   readonly applied?: (applied: AppliedCommand) => void
   readonly handleUnion?: ((united: AppliedUnion) => void) | undefined
+  /** A stored copy cannot be merged until an older member has reloaded (G16). Called once for each copy. */
+  readonly handleLevelWait?: (() => void) | undefined
 }
 
 /**
@@ -36,6 +38,11 @@ export interface ListWatch extends SupervisorEvents<CommandResult> {
 const MEMBERS_FIRST_MS: Millis = 10_000
 
 export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWatch): RecoveryStrategy<CommandResult, ListReplica> {
+  const waiting = new Set<NodeId>()
+  const reportWait = (node: NodeId): void => {
+    if (!waiting.has(node)) watch.handleLevelWait?.()
+    waiting.add(node)
+  }
   return {
     empty: () => new ListReplica(replication),
     content(news) {
@@ -49,7 +56,7 @@ export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWa
       const { commands, order } = diffLists(replica, now, 0)
       return commands.length === 0 && order === null
     },
-    missingCommands: unionSessions,
+    missingCommands: (input) => unionSessions(input, reportWait),
   }
 }
 
@@ -64,15 +71,10 @@ function emptyUnion(time: Millis): Uint8Array {
   return packCommand(union)
 }
 
-async function unionSessions({
-  node,
-  replica: old,
-  isSecondHand,
-  options,
-  supervisor,
-  enteredAt,
-  newSession,
-}: ReconcileInput<CommandResult, ListReplica>): Promise<readonly StoredSession[] | null> {
+async function unionSessions(
+  { node, replica: old, isSecondHand, options, supervisor, enteredAt, newSession }: ReconcileInput<CommandResult, ListReplica>,
+  reportWait: (node: NodeId) => void,
+): Promise<readonly StoredSession[] | null> {
   const { clock, registry, room } = options
   const { replica, proposals, host } = supervisor
   const person = await registry.person()
@@ -83,7 +85,10 @@ async function unionSessions({
     unrecorded: conflicts,
     conflicting,
   } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
-  if (waitsForLevel) return null
+  if (waitsForLevel) {
+    reportWait(node)
+    return null
+  }
   if (commands.length === 0) for (const { use } of retakes) for (const take of use) void supervisor.submit(packCommand(take))
   if (conflicts.length > 0 && isSecondHand && clock.now() - enteredAt < MEMBERS_FIRST_MS) return null
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.
