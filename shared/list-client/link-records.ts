@@ -11,6 +11,8 @@ export type LinkFact =
   | 'new secret'
   /** This browser has the list under a newer link. The value is its room, so that forgetting that list forgets its secret. */
   | 'successor'
+  /** This browser has begun to store the list as an independent one, because a successor lacks some of it. The value is its secret. */
+  | 'copy secret'
   /** The server is yet to be asked to keep this list in place of its predecessor. The value is the predecessor's secret. */
   | 'kept predecessor'
 

@@ -12,7 +12,7 @@ import { factIn, putFact, removeFact, storedSuccessor, UNKNOWN_SUCCESSOR } from 
 import type { ListReplica } from './list-replica.ts'
 import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
 import type { ReplacedLink } from './replaced-link.ts'
-import { copySession, predecessorsAfter, storeSuccessor } from './successor.ts'
+import { predecessorsAfter, storeIndependent, storeSuccessor } from './successor.ts'
 
 export type LinkStatus =
   | { readonly is: 'current' | 'replacing' }
@@ -120,9 +120,8 @@ export class LinkReplacement {
     if (this.#link === null) return { ok: false, error: 'guest' }
     const secret = this.#link.createSecret()
     try {
-      for (const session of [...(await outbox.sessions(room)), ...this.#pendingSessions])
-        await copySession(outbox, keysOf(secret).room, session)
-      await storeSuccessor(this.#options, this.#client.replica, secret, [])
+      const sessions = [...(await outbox.sessions(room)), ...this.#pendingSessions]
+      await storeIndependent(this.#options, this.#client.replica, secret, sessions)
       return { ok: true, value: secret }
     } catch {
       return { ok: false, error: 'storage' }
@@ -209,10 +208,13 @@ export class LinkReplacement {
     const secret = this.#newSecret
     if (!this.isReplaced) {
       if (secret !== null) this.#finalEntry.propose(this.#client.host, successorId(secret))
-      if (this.#mayHavePredecessors) this.#isMerged = await this.#merger.merge(link.secret)
+      if (this.#mayHavePredecessors) this.#isMerged = await this.#merger.merge(link.secret, () => link.createSecret())
       return
     }
     if (secret !== null && !this.#hasLost(secret) && this.#successor === null) await this.#complete(link.secret, secret)
+    // Until another successor is in the log, this browser's own command may still turn out to be the first.
+    else if (secret !== null && this.#hasLost(secret) && this.#client.currentReplica.link.replacedBy !== undefined)
+      await this.#discard(secret)
     this.#successor = await storedSuccessor(registry, room)
     if (this.#successor !== null) this.#resolve({ ok: true, value: this.#successor })
     else if (this.state.is === 'replaced') this.#resolve({ ok: false, error: 'lost' })
@@ -241,6 +243,14 @@ export class LinkReplacement {
       await putFact(registry, room, 'successor', keysOf(secret).room)
       await removeFact(registry, room, 'new secret')
     })
+    this.#newSecret = null
+  }
+
+  /** Removes what `replace` stored for a secret that will never be used. */
+  async #discard(secret: string): Promise<void> {
+    const { registry, room } = this.#options
+    await removeFact(registry, keysOf(secret).room, 'kept predecessor')
+    await removeFact(registry, room, 'new secret')
     this.#newSecret = null
   }
 

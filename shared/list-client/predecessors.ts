@@ -12,6 +12,7 @@ import { readJournal } from '../supervisor/stored-log.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
 import { factIn, isLinkRecord, putFact } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
+import { copyIfIncomplete } from './own-copy.ts'
 import { copySession } from './successor.ts'
 
 export interface MergingClient {
@@ -45,13 +46,13 @@ export class PredecessorMerger {
   }
 
   /** `secret` is the open list's. Returns false if something is left for a later call. Rejects if storage fails. */
-  async merge(secret: string): Promise<boolean> {
+  async merge(secret: string, createSecret: () => string): Promise<boolean> {
     const { predecessors = [] } = this.#client.currentReplica.link
     if (predecessors.at(-1)?.[0] !== successorId(secret)) return true
     let isComplete = true
     for (const list of await this.#options.registry.lists()) {
       const found = predecessors.find(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
-      if (found !== undefined && list.secret !== secret && !(await this.#mergeList(list, found[0]))) isComplete = false
+      if (found !== undefined && list.secret !== secret && !(await this.#mergeList(list, found[0], createSecret))) isComplete = false
     }
     return isComplete
   }
@@ -60,7 +61,7 @@ export class PredecessorMerger {
     this.#held.releaseAll()
   }
 
-  async #mergeList(list: ListRecord, successor: string): Promise<boolean> {
+  async #mergeList(list: ListRecord, successor: string, createSecret: () => string): Promise<boolean> {
     const old = list.room
     const { registry, room } = this.#options
     const records = await registry.nodes(old)
@@ -68,8 +69,19 @@ export class PredecessorMerger {
       await putFact(registry, old, 'replaced', successor)
       await putFact(registry, old, 'successor', room)
     }
-    // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
-    if (factIn(records, 'successor') !== room) await redirect()
+    if (factIn(records, 'successor') !== room) {
+      const lock = `replace:${old}`
+      if (!(await this.#held.take(lock, 0))) return false
+      try {
+        // Another tab may have begun to move the list since the records were read.
+        if (factIn(await registry.nodes(old), 'successor') !== room)
+          await copyIfIncomplete(this.#options, old, this.#client.currentReplica, createSecret)
+        // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
+        await redirect()
+      } finally {
+        this.#held.release(lock)
+      }
+    }
     let hasAllNodes = true
     for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record))) hasAllNodes = false
     // Pending commands may build on edits that only an old log has.

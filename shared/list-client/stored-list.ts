@@ -36,6 +36,15 @@ const SETTLED_MS = TIMES.commitHintPause + 200
 
 /** Null if this browser has no copy, or none that this build can read. */
 export async function storedList(stored: StoredListOptions, room: string): Promise<OptimisticList | null> {
+  const state = await storedState(stored, room)
+  return state === null ? null : overlay(state.replica.level, state.replica.agreed, state.pending)
+}
+
+/** The agreed state and the pending edits from which `storedList` is computed. */
+export async function storedState(
+  stored: StoredListOptions,
+  room: string,
+): Promise<{ readonly replica: ListReplica; readonly pending: readonly Pending[] } | null> {
   const strategy = listRecoveryStrategy(stored.replication, {})
   const copy = await settledCopy(stored, room)
   const agreed = copy === null ? null : replayLog(strategy.empty(), agreedLog({ ...copy.log, commitIndex: copy.commitIndex }))
@@ -46,7 +55,7 @@ export async function storedList(stored: StoredListOptions, room: string): Promi
   const own = entriesAfter(copy).flatMap((entry) => commandIn(entry, id, shown))
   const known = new Set(own.map(({ session, seq }) => commandId(session, seq)))
   const waiting = await pendingIn(stored, room, shown)
-  return overlay(shown.level, shown.agreed, [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))])
+  return { replica: shown, pending: [...own, ...waiting.filter(({ session, seq }) => !known.has(commandId(session, seq)))] }
 }
 
 /**

@@ -44,6 +44,17 @@ export async function storeSuccessor(
   await registry.putList({ room, secret, name, visitedAt: now, items: count, pending: 0, agreedAt: now, onlyHere: true })
 }
 
+/** Stores `old` and its pending commands as a list that continues no other. */
+export async function storeIndependent(
+  options: SupervisorOptions,
+  old: ListReplica,
+  secret: string,
+  sessions: readonly OutboxSession[],
+): Promise<void> {
+  for (const session of sessions) await copySession(options.outbox, keysOf(secret).room, session)
+  await storeSuccessor(options, old, secret, [])
+}
+
 /** Adds a session's commands to the outbox of `room`, under their original numbers. */
 export async function copySession(outbox: Outbox, room: string, { session, settled, commands }: OutboxSession): Promise<void> {
   if (commands.length === 0) return

@@ -1,7 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { REPLICA } from '../../shared/limits.ts'
 import type { NewLink } from '../../shared/list-client/link-replacement.ts'
+import { ListReplica } from '../../shared/list-client/list-replica.ts'
+import type { Command } from '../../shared/list/commands.ts'
 import type { SimMachine } from '../../shared/sim/machine.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
+import { packCommand } from '../../shared/wire/commands.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
 
@@ -35,8 +39,16 @@ async function replace(all: LinkBrowsers, tab: BrowserTab): Promise<string> {
   return result.value
 }
 
+const secretsOn = ({ storage }: SimMachine): readonly string[] => [...storage.lists.values()].map(({ secret }) => secret)
+
+async function submit(all: LinkBrowsers, tab: BrowserTab, command: Command): Promise<void> {
+  void clientOf(tab)!.submit(packCommand(command))
+  await all.pass(1_000)
+}
+
 test('G20: of two concurrent replacements the first wins, and a later edit stays pending until its device opens the new link', async () => {
   const { all, tabs, on } = await threeDevices()
+  all.isKept = true
   const [first, second] = [clientOf(tabs[0])!.link.replace(), clientOf(tabs[1])!.link.replace()]
   await all.pass(5_000, () => clientOf(tabs[0])!.link.isReplaced)
   all.add(tabs[2], 'late')
@@ -45,6 +57,8 @@ test('G20: of two concurrent replacements the first wins, and a later edit stays
   await all.pass(3_000)
   expect([textsOf(tabs[2]), clientOf(tabs[2])!.proposals.count]).toEqual([['milk'], 1])
   const secret = successorOf(tabs[0]) ?? successorOf(tabs[1])!
+  const loser = on[results.findIndex((result) => result?.ok === false)]!
+  for (const unused of all.parents.keys()) expect(JSON.stringify([...loser.storage.nodes.values()])).not.toContain(unused)
   tabs.forEach((tab, at) => all.open(on[at]!, secret, tab))
   await all.pass(6_000)
   for (const tab of tabs) expect(textsOf(tab)).toEqual(['late', 'milk'])
@@ -71,6 +85,97 @@ test.each([
   expect(clientOf(tabs[older]!)!.status.role).toBe(role)
   await replace(all, tabs[1])
   expect(clientOf(tabs[older]!)!.replica.stop).toEqual({ type: 'level', level: 6 })
+})
+
+test.each([
+  ['a follower', [2]],
+  ['the leader', [0]],
+  ['the leader and a follower', [0, 2]],
+])('G20, G23: older tabs (%s) bring their edits to the new link once they have reloaded', async (_, older) => {
+  const { all, tabs, on } = await threeDevices(older)
+  for (const at of older) all.add(tabs[at]!, `before ${at}`)
+  const secret = await replace(all, tabs[1])
+  for (const at of older) all.add(tabs[at]!, `after ${at}`)
+  const newcomer = all.open(all.newMachine(), all.first)
+  await all.pass(12_000)
+  expect([clientOf(newcomer)!.link.isReplaced, textsOf(newcomer)]).toEqual([true, []])
+  for (const at of [1, 0, 2]) all.open(on[at]!, secret, Object.assign(tabs[at]!, { isOlder: false }))
+  await all.pass(10_000)
+  const expected = ['milk', ...older.flatMap((at) => [`before ${at}`, `after ${at}`])].toSorted()
+  expect(tabs.map(textsOf)).toEqual([expected, expected, expected])
+  expect(on.map(secretsOn)).toEqual([[secret], [secret], [secret]])
+})
+
+test('G16: a copy with a heading waits for an older member, which is reported once, and is merged when that member has reloaded', async () => {
+  const { all, tabs, on } = await threeDevices([0])
+  let reports = 0
+  all.events = { handleLevelWait: () => void reports++ }
+  all.open(on[2], all.first, tabs[2])
+  await all.pass(3_000)
+  const reconnect = all.isolate(on[2])
+  await all.pass(20_000, () => clientOf(tabs[2])!.canForceNewCluster)
+  void clientOf(tabs[2])!.forceNewCluster()
+  await all.pass(1_000)
+  await submit(all, tabs[2], { type: 'add', after: null, text: 'Dairy', heading: true })
+  reconnect()
+  await all.pass(30_000)
+  expect([reports, textsOf(tabs[1]), textsOf(tabs[2])]).toEqual([1, ['milk'], ['Dairy', 'milk']])
+  all.open(on[0], all.first, Object.assign(tabs[0], { isOlder: false }))
+  await all.pass(15_000)
+  expect(textsOf(tabs[1])).toEqual(['Dairy', 'milk'])
+})
+
+test('G23: a device keeps no second list if the successor has its items among the deleted ones or in their history', async () => {
+  const { all, tabs, on } = await threeDevices()
+  all.add(tabs[0], 'eggs')
+  await all.pass(3_000)
+  tabs[2].page!.leave()
+  const secret = await replace(all, tabs[0])
+  all.open(on[0], secret, tabs[0])
+  await all.pass(2_000)
+  const [eggs, milk] = clientOf(tabs[0])!.replica.agreed.view().items
+  await submit(all, tabs[0], { type: 'delete', id: eggs!.id })
+  await submit(all, tabs[0], { type: 'edit', id: milk!.id, revision: milk!.revision, text: 'cream' })
+  all.open(on[2], secret, tabs[2])
+  await all.pass(8_000)
+  expect([textsOf(tabs[2]), secretsOn(on[2])]).toEqual([['cream'], [secret]])
+})
+
+/** A state that has applied these commands of `session`, numbered from 1. */
+function stateWith(session: string, commands: readonly Command[]): ListReplica {
+  const state = new ListReplica(REPLICA)
+  state.apply({ index: 1, term: 1, time: 1e6, body: { type: 'level', level: 6 } })
+  for (const [at, command] of commands.entries()) {
+    const header = { session, seq: at + 1, settled: 0 }
+    state.apply({ index: at + 2, term: 1, time: 1e6, body: { type: 'command', command: { header, bytes: packCommand(command) } } })
+  }
+  return state
+}
+
+const addOf = (text: string): Command => ({ type: 'add', after: null, text })
+
+test.each<[string, readonly Command[]]>([
+  ['is empty', []],
+  ['has another text for an agreed item', [addOf('other')]],
+  ['claims to have applied a pending edit', [addOf('milk'), { type: 'rename', name: 'Other' }]],
+])('G23: a device keeps its copy as a separate list if a list that claims to continue it %s', async (_, commands) => {
+  const { all, tabs, on } = await threeDevices()
+  await all.pass(2_000)
+  const reconnect = all.isolate(on[0])
+  await all.pass(5_000)
+  all.add(tabs[0], 'pending')
+  await all.pass(500)
+  const { session } = clientOf(tabs[0])!.proposals
+  tabs[0].page!.leave()
+  reconnect()
+  const claimed = await all.claimSuccession(stateWith(session, commands))
+  all.open(on[0], claimed, tabs[0])
+  await all.pass(10_000)
+  const others = secretsOn(on[0]).filter((secret) => secret !== claimed)
+  expect(others).toEqual([expect.not.stringContaining(all.first)])
+  all.open(on[0], others[0]!, tabs[0])
+  await all.pass(3_000)
+  expect(textsOf(tabs[0])).toEqual(['milk', 'pending'])
 })
 
 test('G22: a replacement is completed with all agreed edits, at whichever moment the replacing tab crashes', async () => {
@@ -112,7 +217,8 @@ test('G23: a device that went on alone and missed two replacements brings its ag
   all.open(on[2], newest, tabs[2])
   await all.pass(8_000)
   expect(textsOf(tabs[0])).toEqual(['alone', 'milk', 'pending'])
-  expect([...on[2].storage.lists.values()].map(({ secret }) => secret)).toEqual([newest])
+  // The successor lacked `alone`, so the device has also kept its copy.
+  expect(secretsOn(on[2]).filter((secret) => secret !== newest)).toEqual([expect.not.stringContaining(all.first)])
 })
 
 test('G24: a device continues its copy with its pending edits under its own link, and can still follow the new link', async () => {

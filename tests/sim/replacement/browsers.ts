@@ -1,6 +1,9 @@
 /** Simulated browsers whose list may get new links. Each link has its own network, as it has its own signaling room. */
 import { createListNode } from '../../../shared/list-client/create-list.ts'
-import { ListClient } from '../../../shared/list-client/list-client.ts'
+import { factIn } from '../../../shared/list-client/link-records.ts'
+import { ListClient, type ListClientEvents } from '../../../shared/list-client/list-client.ts'
+import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
+import { predecessorsAfter, storeSuccessor } from '../../../shared/list-client/successor.ts'
 import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
@@ -26,6 +29,9 @@ export class LinkBrowsers implements PageOwner {
   /** Every secret that was generated, with the secret of the list in which that happened. */
   readonly parents = new Map<string, string | null>()
   readonly first: string
+  /** Whether the pages believe that a server keeps their list. */
+  isKept = false
+  events: ListClientEvents = {}
   /** The texts that were shown as agreed or stored in an outbox, so that they must not be lost. */
   readonly durable = new Set<string>()
   readonly network: PageOwner['network'] = {
@@ -33,6 +39,8 @@ export class LinkBrowsers implements PageOwner {
     updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
   }
   readonly #networks = new Map<string, Network>()
+  /** The secrets that were generated to replace a link, as opposed to those of independent copies. */
+  readonly #successors = new Set<string>()
   readonly #barriers = new Set<Barrier>()
   readonly #secrets = new Map<BrowserTab, string>()
   /** For each page that knows of a replacement, the number of machines that existed when it learned of it. */
@@ -54,9 +62,11 @@ export class LinkBrowsers implements PageOwner {
     return this.#secrets.get(tab) ?? this.first
   }
 
-  /** The secrets of the lists that some browser stores. */
+  /** The secrets of the successors that some browser stores. */
   get created(): readonly string[] {
-    return [...this.parents.keys()].filter((secret) => this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)))
+    return [...this.parents.keys()].filter(
+      (secret) => this.#successors.has(secret) && this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)),
+    )
   }
 
   newMachine(): SimMachine {
@@ -82,6 +92,19 @@ export class LinkBrowsers implements PageOwner {
     return this.open(machine, this.first, page.seat)
   }
 
+  /** Stores a list on a new machine that claims to continue the first one, with any state. Returns its secret. */
+  async claimSuccession(state: ListReplica): Promise<string> {
+    const machine = this.newMachine()
+    const page = new SimPage(this, machine, machine.newTab(null))
+    const secret = this.#newSecret(null)
+    void storeSuccessor(page.options, state, secret, predecessorsAfter(state, this.first, secret))
+    await this.pass(1_000)
+    page.crash()
+    this.open(machine, secret, page.seat)
+    await this.pass(2_000)
+    return secret
+  }
+
   /** Opens a link in a tab, after closing the tab's page. */
   open(machine: SimMachine, secret: string, tab: BrowserTab = machine.newTab(null)): BrowserTab {
     tab.page?.leave()
@@ -89,10 +112,10 @@ export class LinkBrowsers implements PageOwner {
     this.#secrets.set(tab, secret)
     const page = (tab.page = new SimPage(this, machine, tab))
     const options = this.#optionsOf(page, secret)
-    const link = { secret, createSecret: () => this.#newSecret(secret), isKept: () => false }
+    const link = { secret, createSecret: () => this.#newSecret(secret), isKept: () => this.isKept }
     const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
     page.load(
-      (changed) => options.registry.putList(record).then(() => ListClient.open(options, changed, {}, link)),
+      (changed) => options.registry.putList(record).then(() => ListClient.open(options, changed, this.events, link)),
       (client) => (page.client = client),
     )
     return tab
@@ -182,6 +205,12 @@ export class LinkBrowsers implements PageOwner {
     transport.setHello = (hello, canWait) => {
       this.#checkForSecrets(hello, `the HELLO of ${name}`)
       setHello(hello, canWait)
+    }
+    const putNode = registry.putNode.bind(registry)
+    registry.putNode = (record) => {
+      const successor = factIn([record], 'new secret')
+      if (successor !== null) this.#successors.add(successor)
+      return putNode(record)
     }
     registry.forgetList = async (room) => {
       await registry.lists()
