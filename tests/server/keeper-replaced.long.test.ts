@@ -1,5 +1,5 @@
 /** Tests what keepers do when a list's link is replaced, with real signaling and real storage. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -65,6 +65,36 @@ test('K22: a keeper erases a replaced list by itself, and after a restart still 
   const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret)
   expect(await newcomer.keep(true)).toBe('not-stored')
   expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
+})
+
+test('K22: a server restored from an earlier backup erases the list once a tab that saw the replacement has visited', async () => {
+  const [keep, backup] = [emptyFolder(), emptyFolder()]
+  const first = await start({ keep })
+  const { port } = first
+  const home = new NodeBrowser(port)
+  const secret = await home.createList(ITEM)
+  const before = await open(home, secret)
+  await before.keep(true)
+  await before.until(isLedByKeeper)
+  before.close()
+  await first.close()
+  cpSync(keep, backup, { recursive: true })
+
+  const second = await start({ keep, port })
+  const tab = await open(home, secret)
+  expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+  await replace(tab)
+  tab.close()
+  await second.close()
+
+  await start({ keep: backup, port })
+  expect(contains(backup, ITEM)).toBe(true)
+  const visitor = await open(home, secret)
+  await vi.waitFor(() => expect(contains(backup, ITEM)).toBe(false), PATIENTLY)
+  visitor.close()
+  const newcomer = await open(new NodeBrowser(port), secret)
+  await vi.waitFor(() => expect(newcomer.keepStatus.decidedAt).toBe(FINAL_STOP), PATIENTLY)
+  expect([newcomer.keepStatus.keeps, newcomer.items]).toEqual([false, []])
 })
 
 test('K22: a full server keeps the new list in place of the old one, even if its keeper has not noticed the replacement', async () => {
