@@ -3,6 +3,7 @@ import { REPLICA } from '../../shared/limits.ts'
 import type { NewLink } from '../../shared/list-client/link-replacement.ts'
 import { ListReplica } from '../../shared/list-client/list-replica.ts'
 import type { Command } from '../../shared/list/commands.ts'
+import { sessionCreatedAt } from '../../shared/replica/session-name.ts'
 import type { SimMachine } from '../../shared/sim/machine.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
@@ -144,11 +145,13 @@ test('G23: a device keeps no second list if the successor has its items among th
 /** A state that has applied these commands of `session`, numbered from 1. */
 function stateWith(session: string, commands: readonly Command[]): ListReplica {
   const state = new ListReplica(REPLICA)
-  state.apply({ index: 1, term: 1, time: 1e6, body: { type: 'level', level: 6 } })
+  const time = sessionCreatedAt(session)
+  state.apply({ index: 1, term: 1, time, body: { type: 'level', level: 6 } })
   for (const [at, command] of commands.entries()) {
     const header = { session, seq: at + 1, settled: 0 }
-    state.apply({ index: at + 2, term: 1, time: 1e6, body: { type: 'command', command: { header, bytes: packCommand(command) } } })
+    state.apply({ index: at + 2, term: 1, time, body: { type: 'command', command: { header, bytes: packCommand(command) } } })
   }
+  expect(state.lastSeq(session)).toBe(commands.length)
   return state
 }
 
