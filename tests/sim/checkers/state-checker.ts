@@ -15,7 +15,8 @@ import type { Browsers } from '../recovery/browsers.ts'
 const DETECTED_WITHIN: Millis = 5_000
 const TICK: Millis = 250
 
-type Hashes = Map<Index, number>
+/** A state's hash, and its log time unless that is not comparable. */
+type Hashes = Map<Index, { readonly hash: number; readonly time: number | null }>
 
 export class StateChecker {
   /** How many times two members had different states within the tolerated time. */
@@ -33,13 +34,14 @@ export class StateChecker {
   /** Records a page's state hash. Call it after every step. */
   record(page: SimPage): void {
     const replica = replicaOf(page)
-    // An older build stops at the entry that raises the level, without applying it.
-    if (replica === null || replica.lastApplied === 0 || replica.stop?.type === 'level') return
+    if (replica === null || replica.lastApplied === 0) return
     const hashes: Hashes = this.#hashes.get(replica) ?? new Map()
     this.#hashes.set(replica, hashes)
     if (hashes.has(replica.lastApplied)) return
     // Avoids `snapshot()`, which would make the replica compare its checksums earlier than it does in production.
-    hashes.set(replica.lastApplied, hashOf(JSON.stringify([replica.agreed.view(), replica.table, replica.level, replica.time])))
+    const hash = hashOf(JSON.stringify([replica.agreed.view(), replica.table, replica.level]))
+    // An older build that stops at a level entry has already taken that entry's log time.
+    hashes.set(replica.lastApplied, { hash, time: replica.stop?.type === 'level' ? null : replica.time })
   }
 
   #tick(): void {
@@ -69,7 +71,10 @@ export class StateChecker {
   #difference(a: SimPage, b: SimPage): Index | null {
     const [ours, theirs] = [a, b].map((page) => this.#hashes.get(replicaOf(page)!))
     const index = [...(ours?.keys() ?? [])].findLast((one) => theirs?.has(one))
-    return index === undefined || ours!.get(index) === theirs!.get(index) ? null : index
+    if (index === undefined) return null
+    const [one, other] = [ours!.get(index)!, theirs!.get(index)!]
+    const isSameTime = one.time === null || other.time === null || one.time === other.time
+    return one.hash === other.hash && isSameTime ? null : index
   }
 }
 

@@ -178,7 +178,8 @@ export async function checkClustersMerge(browsers: CheckedBrowsers): Promise<voi
   while (simulation.violation === null && !areMerged(browsers)) {
     if (simulation.now >= end) simulation.fail('all come together', describeBrowsers(browsers))
     else await simulation.run(simulation.now + STEP)
-    browsers.reloadAsked()
+    // A tab that was reopened above may have an older build, which keeps a copy with sections from being merged (G16).
+    browsers.reloadAsked(simulation.now > end - SETTLE / 2)
   }
   if (simulation.violation === null) browsers.checkEdits()
 }

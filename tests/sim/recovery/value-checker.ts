@@ -33,8 +33,9 @@ export class ValueChecker {
   readonly #writes = new Map<string, ValueWrite[]>()
   /** The items that were added as headings. */
   readonly #headings = new Set<ItemId>()
-  readonly #addedAsItems = new Set<ItemId>()
-  /** The items for which a conversion was submitted. It drops or reinstates a take. */
+  /** Those of them that a page was seen adding as headings. */
+  readonly #addedAsHeadings = new Set<ItemId>()
+  /** The items for which a conversion was submitted. It drops a take. */
   readonly #converted = new Set<ItemId>()
 
   given(id: CommandId, command: Command, { page, replica }: Writer): void {
@@ -49,9 +50,8 @@ export class ValueChecker {
     this.#writes.set(place, [...before, { id, page, value: valueOf(id, command), over }])
   }
 
-  /** Beside an older build, a heading is added as an item that ends in a colon. */
   applied(id: CommandId, command: Command): void {
-    if (command.type === 'add' && command.text.endsWith(':')) this.#addedAsItems.add(id)
+    if (command.type === 'add' && command.heading) this.#addedAsHeadings.add(id)
   }
 
   /**
@@ -65,8 +65,10 @@ export class ValueChecker {
       if (isListed(id)) continue
       const now = slot.deleted ? { presence: false } : { done: heading ? HEADING : done, presence: true, holder }
       for (const [what, value] of Object.entries(now)) {
-        if (what === 'holder' && this.#converted.has(id)) continue
-        const wasHeading = this.#headings.has(id) && (heading === true || !this.#addedAsItems.has(id))
+        if (what === 'holder' && value === null && this.#converted.has(id)) continue
+        // Beside an older build, a heading is added as an item that ends in a colon.
+        const wasOnlyItem = !this.#addedAsHeadings.has(id) && (agreed.past?.firstText(id) ?? slot.item.text).endsWith(':')
+        const wasHeading = this.#headings.has(id) && (heading === true || !wasOnlyItem)
         const before = what === 'done' && wasHeading ? HEADING : INITIAL[what as keyof typeof INITIAL]
         const problem = this.#problemAt(placeOf(what as Single, id), value, value === before, replica, isSure)
         if (problem !== null) return problem
