@@ -107,17 +107,18 @@ interface KnownItem {
   /** The id of the take command that holds the item. */
   readonly holder: string | null
   readonly deleted: boolean
+  readonly heading: boolean
 }
 
 /** A sequential model of one item. It does not cover the order of items. */
 export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenValue> = {
   initial: null,
-  keyOf: (item) => (item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.text}`),
+  keyOf: (item) => (item === null ? '' : `${item.revision} ${item.done} ${item.holder} ${item.deleted} ${item.heading} ${item.text}`),
   isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other),
   step(item, { id, command }) {
     if (command.type === 'look') return { state: item, output: { seen: item?.deleted === true ? null : seenOf(item) } }
     if (command.type === 'add') {
-      const added = { id, text: command.text, revision: 1, done: false, holder: null, deleted: false }
+      const added = { id, text: command.text, revision: 1, done: false, holder: null, deleted: false, heading: command.heading === true }
       return { state: added, output: accepted(added) }
     }
     if (item === null) return { state: null, output: { ok: false, reason: 'gone' } }
@@ -128,6 +129,10 @@ export const ITEM_MODEL: Model<KnownItem | null, ListCall, CommandResult | SeenV
     if (command.type === 'delete') return changed({ deleted: true })
     if (command.type === 'restore') return changed({ deleted: false })
     if (item.deleted) return { state: item, output: { ok: false, reason: 'deleted' } }
+    if (command.type === 'convert')
+      return changed(command.heading === item.heading ? {} : { heading: command.heading, done: false, holder: null })
+    const isTickOrTake = (command.type === 'check' && command.done) || (command.type === 'take' && command.taken)
+    if (item.heading && isTickOrTake) return { state: item, output: { ok: false, reason: 'changed' } }
     if (command.type === 'check') return changed({ done: command.done })
     if (command.type === 'take') {
       const isSeen = item.holder === command.from

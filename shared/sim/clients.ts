@@ -116,6 +116,6 @@ export class Clients {
 const PENDING_MAX = 40
 
 /** True if the page shows the list and accepts input. */
-function mayEdit({ isAlive, isFrozen, client }: SimPage): boolean {
+export function mayEdit({ isAlive, isFrozen, client }: SimPage): boolean {
   return isAlive && !isFrozen && client !== null && client.host.main !== null && client.proposals.count < PENDING_MAX
 }

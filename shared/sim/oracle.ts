@@ -2,8 +2,8 @@
  * Checks the guarantees for clients (Raft §8): every result matches the committed log, each command takes effect once and in session order,
  * and nothing takes effect that was not submitted.
  */
-import type { CommandResult } from '../list/commands.ts'
-import type { ListView } from '../list/list.ts'
+import type { CommandId, CommandResult } from '../list/commands.ts'
+import type { List, ListView } from '../list/list.ts'
 import { ListMachine } from '../list/state-machine.ts'
 import { SKIP, type ListReplica } from '../list-client/list-replica.ts'
 import type { ListRead } from '../list-client/list-client.ts'
@@ -37,6 +37,8 @@ export interface Client {
 }
 
 export class Oracle {
+  /** Called after each command that the reference list has accepted or refused. */
+  onApplied: ((id: CommandId, bytes: Uint8Array, result: CommandResult, list: List) => void) | null = null
   readonly #simulation: Simulation
   /** Reference state machine for the list alone. Sessions are checked by a separate model. */
   readonly #reference = new ListMachine(unpackCommand)
@@ -108,6 +110,7 @@ export class Oracle {
     if (!applied.known || 'union' in applied) return this.#simulation.fail('the committed log applies', `${name} at ${index}`)
     this.#checkSubmitted(name, bytes)
     this.#outcomes.set(name, { index, result: JSON.stringify(applied.result) })
+    this.onApplied?.(name, bytes, applied.result, this.#reference.list)
   }
 
   /** Checks a result that a client received. It must match the log or, if the session expired, what the list still shows. */

@@ -1,6 +1,7 @@
 /** Runs one seed of the full-stack simulation: a fault phase, then the liveness check. */
 import { FaultInjector } from './fault-injector.ts'
 import { checkLiveness } from './liveness-check.ts'
+import { EffectChecker } from '../checkers/effect-checker.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { NetworkFactory } from '../../../shared/sim/cluster.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
@@ -10,6 +11,7 @@ import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { PageOwner } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { RunResult } from './run-result.ts'
+import { startSectionEditing } from './section-editing.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
 
@@ -25,6 +27,8 @@ export interface RunOptions {
   readonly faults?: readonly Fault[]
   /** Creates the network, instead of the simplified default. */
   readonly surround?: NetworkFactory
+  /** Users also add, convert and move headings, sort, and clear the suggestions. */
+  readonly hasSections?: boolean
 }
 
 /** Everything that determines a run. */
@@ -37,6 +41,8 @@ export interface Schedule {
 export interface FullStackResult extends RunResult {
   /** The first violation that was tolerated, for example because a profile was cloned. Null in most runs. */
   readonly tolerated: Violation | null
+  /** With `hasSections`, how many commands of each kind took effect. */
+  readonly effects?: EffectChecker['counts']
 }
 
 const BUDGET = 400_000
@@ -61,8 +67,11 @@ export async function runSeed({ seed, trace, drain, transition, surround, ...giv
   const end = profile.quiet + profile.chaos
   cluster.clients.startEditing(() => cluster.pages, profile.commandEvery, end)
   cluster.readers.startReading(() => cluster.pages, 2 * profile.commandEvery, end)
+  const effects = given.hasSections === true ? new EffectChecker(cluster) : null
+  if (effects !== null) startSectionEditing(cluster, end)
   await simulation.run(end)
   if (simulation.violation === null) await checkLiveness(cluster, injector)
+  if (simulation.violation === null) effects?.checkPages()
   const { violation, tolerated, steps } = simulation
   const { invariants, oracle } = cluster
   return {
@@ -73,5 +82,6 @@ export async function runSeed({ seed, trace, drain, transition, surround, ...giv
     commits: invariants.lastCommitted,
     reigns: invariants.electionCount,
     answered: oracle.answered,
+    ...(effects && { effects: effects.counts }),
   }
 }
