@@ -28,7 +28,7 @@
     /** Scenarios that the user has finished. */
     finished: ReadonlySet<string>
     rules: 'paper' | 'ours'
-    onactions: (deeds: readonly UserAction[]) => void
+    onactions: (actions: readonly UserAction[]) => void
     onpredict: (answer: number) => void
     onrules: (rules: 'paper' | 'ours') => void
     /** Starts the same scenario again. */
@@ -118,8 +118,8 @@
         {/if}
         <span tabindex="-1" bind:this={words}>{told}</span>
       </span>
-      {#each offers as { label, deeds, done } (label)}
-        <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(deeds)}
+      {#each offers as { label, actions, done } (label)}
+        <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(actions)}
           >{label}</button
         >
       {/each}

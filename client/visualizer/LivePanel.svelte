@@ -80,16 +80,16 @@
   }
 
   /** A live run cannot be rewound, so actions apply now, not at the playhead. */
-  function onactions(deeds: readonly UserAction[]): void {
-    source.do(deeds)
+  function onactions(actions: readonly UserAction[]): void {
+    source.do(actions)
     goLive()
     faults?.set(source.timeline.frameAt(source.timeline.ends))
   }
 
   /** Called when the users of these nodes have cleared the faults injected into their tabs. */
   function clearFaults(nodes: readonly NodeId[]): void {
-    const deeds = actionsToClearFaults(nodes, source.timeline.frameAt(source.timeline.ends))
-    if (deeds.length > 0) onactions(deeds)
+    const actions = actionsToClearFaults(nodes, source.timeline.frameAt(source.timeline.ends))
+    if (actions.length > 0) onactions(actions)
   }
 
   function showElection(): void {

@@ -59,7 +59,7 @@
     {playhead}
     place="window"
     {shown}
-    onactions={(deeds) => run.do(deeds)}
+    onactions={(actions) => run.do(actions)}
     onnext={() => run.next()}
     inspect={chapter.inspect}
     isAsking={run.question !== null}
@@ -83,7 +83,7 @@
         speed={{ isFull: playhead.isFast, toggle: () => (playhead.isFast = !playhead.isFast) }}
         {finished}
         {rules}
-        onactions={(deeds) => run.do(deeds)}
+        onactions={(actions) => run.do(actions)}
         {onrules}
         {onagain}
         {onopen}

@@ -48,9 +48,9 @@
     {/each}
     {#each marks as { at, words }, nth (nth)}
       {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}
-      <path class="deed" d="M{x(at)} 16V{height}" />
+      <path class="action" d="M{x(at)} 16V{height}" />
       {#if nth === marks.length - 1 || room > words.length * CHAR_WIDTH_PX}
-        <text class="deed-words" x={x(at) + 5} y="21">{words}</text>
+        <text class="action-words" x={x(at) + 5} y="21">{words}</text>
       {/if}
     {/each}
     {#each lanes as spans, lane (lane)}
@@ -130,12 +130,12 @@
     stroke-width: 5;
     stroke-linecap: round;
   }
-  .deed {
+  .action {
     stroke: var(--trouble);
     stroke-width: 1.5;
     stroke-dasharray: 2 4;
   }
-  .deed-words {
+  .action-words {
     fill: var(--trouble);
   }
   .edit {

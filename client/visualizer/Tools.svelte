@@ -13,7 +13,7 @@
     /** Whether the toolbar is expanded. On a phone it then appears at the bottom. */
     open: boolean
     without: readonly ToolIconName[]
-    onactions: (deeds: readonly UserAction[]) => void
+    onactions: (actions: readonly UserAction[]) => void
   }
   let { frame, chosen, open, without, onactions }: Props = $props()
 
@@ -41,14 +41,14 @@
 </script>
 
 <!-- `aria-disabled` lets a button keep the focus when it becomes unavailable. -->
-{#snippet button({ sign, words, deeds }: Tool, nth: number)}
+{#snippet button({ sign, words, actions }: Tool, nth: number)}
   <button
     type="button"
     tabindex={nth === current ? 0 : -1}
-    aria-disabled={deeds.length === 0}
+    aria-disabled={actions.length === 0}
     {onkeydown}
     onfocus={() => (current = nth)}
-    onclick={() => deeds.length > 0 && onactions(deeds)}><ToolIcon name={sign} />{words}</button
+    onclick={() => actions.length > 0 && onactions(actions)}><ToolIcon name={sign} />{words}</button
   >
 {/snippet}
 

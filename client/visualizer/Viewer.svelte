@@ -38,7 +38,7 @@
     playhead: Playhead
     place: 'window' | 'panel'
     shown: 'picture' | 'words'
-    onactions?: ((deeds: readonly UserAction[]) => void) | undefined
+    onactions?: ((actions: readonly UserAction[]) => void) | undefined
     onnext?: () => void
     /** Called when selecting a message has paused playback. A live view must then stop following new events. */
     onpause?: () => void

@@ -8,7 +8,7 @@ export interface Tool {
   readonly sign: ToolIconName
   readonly words: string
   /** Empty if the tool cannot be used on these nodes. */
-  readonly deeds: readonly UserAction[]
+  readonly actions: readonly UserAction[]
 }
 
 const SLOW_MS = 100
@@ -36,25 +36,25 @@ export function toolsFor(
     nodes.map((node) => ({ do: what, node }))
   return {
     ofBoats: [
-      { sign: 'part', words: TOOLS.partition, deeds: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
-      { sign: 'cut', words: TOOLS.cut, deeds: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
+      { sign: 'part', words: TOOLS.partition, actions: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
+      { sign: 'cut', words: TOOLS.cut, actions: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
       paused.length > 0
-        ? { sign: 'play', words: TOOLS.resume, deeds: each(paused, 'resume') }
-        : { sign: 'pause', words: TOOLS.pause, deeds: each(up, 'pause') },
+        ? { sign: 'play', words: TOOLS.resume, actions: each(paused, 'resume') }
+        : { sign: 'pause', words: TOOLS.pause, actions: each(up, 'pause') },
       {
         sign: 'slow',
         words: areSlow ? TOOLS.quick : TOOLS.slow,
-        deeds: ids.map((node) => ({ do: 'slow', node, by: areSlow ? 0 : SLOW_MS })),
+        actions: ids.map((node) => ({ do: 'slow', node, by: areSlow ? 0 : SLOW_MS })),
       },
       away.length > 0
-        ? { sign: 'open', words: TOOLS.open, deeds: each(away, 'open') }
-        : { sign: 'crash', words: TOOLS.crash, deeds: each(running, 'crash') },
-      { sign: 'leave', words: TOOLS.leave, deeds: each(running, 'leave') },
-      { sign: 'plus', words: TOOLS.add, deeds: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
+        ? { sign: 'open', words: TOOLS.open, actions: each(away, 'open') }
+        : { sign: 'crash', words: TOOLS.crash, actions: each(running, 'crash') },
+      { sign: 'leave', words: TOOLS.leave, actions: each(running, 'leave') },
+      { sign: 'plus', words: TOOLS.add, actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
     ],
     ofAll: [
-      { sign: 'lose', words: losing ? TOOLS.loseNone : TOOLS.lose, deeds: [{ do: 'lose', share: losing ? 0 : LOSS }] },
-      { sign: 'mend', words: TOOLS.mend, deeds: faults.length > 0 ? [{ do: 'mend' }] : [] },
+      { sign: 'lose', words: losing ? TOOLS.loseNone : TOOLS.lose, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
+      { sign: 'mend', words: TOOLS.mend, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
     ],
   }
 }

@@ -15,7 +15,7 @@ const sentenceAt = (at: number, kind: Sentence['kind'], text: string): Sentence 
 const FIRST = [sentenceAt(0, 'leader', 'Two nodes. Ana leads in term 1.'), sentenceAt(10, 'heartbeat', 'Ana sends heartbeats.')]
 const ELECTION = [
   sentenceAt(9_000, 'log', 'Ana knows that “Rope” is committed.'),
-  sentenceAt(9_100, 'deed', 'Ana is gone.'),
+  sentenceAt(9_100, 'action', 'Ana is gone.'),
   sentenceAt(9_300, 'election', 'Ben requests votes for term 2.'),
   sentenceAt(9_310, 'elected', 'Ben has 2 of 3 votes. It leads term 2.'),
   sentenceAt(9_320, 'heartbeat', 'Ben sends heartbeats.'),
@@ -32,7 +32,7 @@ test('the last election starts at the loss of the leader, however long the clust
 })
 
 test('the last election is found at the same time in every language', async () => {
-  const { crew, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds: [] }, 400)
+  const { crew, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions: [] }, 400)
   const found = [en, ar, de, es, fr, ja].map(({ says }) => {
     const narrator = new Narrator(crew, from, says)
     for (const event of events) narrator.handleEvent(event)

@@ -6,11 +6,11 @@ import { RecordingTimeline } from '../../client/visualizer/playback/timeline.ts'
 import { recordPractice } from '../../client/visualizer/practice/simulation.ts'
 
 test('outside elections, the legend labels every kind of message in flight, including an edit forwarded to the leader', async () => {
-  const deeds = [
-    { at: 400, deed: { do: 'add', node: 'ben', text: 'Rope' } },
-    { at: 600, deed: { do: 'leave', node: 'ana' } },
+  const actions = [
+    { at: 400, action: { do: 'add', node: 'ben', text: 'Rope' } },
+    { at: 600, action: { do: 'leave', node: 'ana' } },
   ] as const
-  const timeline = new RecordingTimeline(await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 900))
+  const timeline = new RecordingTimeline(await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions }, 900))
   const seen = new Set<string>()
   for (const { at } of timeline.events) {
     const frame = timeline.frameAt(at)

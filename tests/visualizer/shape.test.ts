@@ -14,16 +14,16 @@ const nameOf = (id: string): string => id
 test('two simultaneous leaders are shown with different terms, and the older one as stale', async () => {
   let pairs = 0
   for (let seed = 1; seed <= 10; seed++) {
-    const begun = (await recordPractice({ seed, nodes: 5, rules: 'paper', deeds: [] }, 400)).events
+    const begun = (await recordPractice({ seed, nodes: 5, rules: 'paper', actions: [] }, 400)).events
     const first = begun.find((event) => event.is === 'turn' && event.now.role === 'leader')!
     const leader = 'node' in first ? first.node : ''
     const others = ['ana', 'ben', 'chi', 'dov', 'eve'].filter((id) => id !== leader)
     const some = [leader, others[0]!]
-    const deeds = [
-      { at: 300, deed: { do: 'cut', some, others: others.slice(1) } },
-      { at: 900, deed: { do: 'mend' } },
+    const actions = [
+      { at: 300, action: { do: 'cut', some, others: others.slice(1) } },
+      { at: 900, action: { do: 'mend' } },
     ] as const
-    const timeline = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', deeds }, 1_200))
+    const timeline = new RecordingTimeline(await recordPractice({ seed, nodes: 5, rules: 'paper', actions }, 1_200))
     for (const { at } of timeline.events) {
       const frame = timeline.frameAt(at)
       const leaders = frame.nodes.filter(({ role, state }) => role === 'leader' && state === 'up').toSorted((a, b) => b.term - a.term)

@@ -99,7 +99,7 @@ const says: NarrationTexts = {
     hearsCommitted: (who, _areMany, edits) => `وصل إلى ${who} خبر اعتماد ${edits}.`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one, other) => `الاتصال بين ${one} و${other} مقطوع.`,
     cutNetwork: (some, others) => `الشبكة مقطوعة. في جانب: ${some}؛ وفي الآخر: ${others}.`,
     mend: 'تم إصلاح الشبكة.',

@@ -108,7 +108,7 @@ const says: NarrationTexts = {
       `${who} ${areMany ? 'erfahren' : 'erfährt'}, dass ${edits} committet ${count > 1 ? 'sind' : 'ist'}.`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one, other) => `Die Verbindung zwischen ${one} und ${other} ist getrennt.`,
     cutNetwork: (some, others) => `Das Netz ist getrennt. Auf der einen Seite: ${some}; auf der anderen: ${others}.`,
     mend: 'Das Netz ist repariert.',

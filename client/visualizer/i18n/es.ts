@@ -107,7 +107,7 @@ const says: NarrationTexts = {
       `${who} ${areMany ? 'saben' : 'sabe'} que ${edits} ${count > 1 ? 'están comprometidos' : 'está comprometido'}.`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one, other) => `El enlace entre ${one} y ${other} está cortado.`,
     cutNetwork: (some, others) => `La red está cortada. A un lado: ${some}; al otro: ${others}.`,
     mend: 'La red está reparada.',

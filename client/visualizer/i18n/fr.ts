@@ -109,7 +109,7 @@ const says: NarrationTexts = {
       `${who} ${areMany ? 'apprennent' : 'apprend'} que ${edits} ${count > 1 ? 'sont validés' : 'est validé'}.`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one, other) => `Le lien entre ${one} et ${other} est coupé.`,
     cutNetwork: (some, others) => `Le réseau est coupé. D’un côté : ${some} ; de l’autre : ${others}.`,
     mend: 'Le réseau est réparé.',

@@ -99,7 +99,7 @@ const says: NarrationTexts = {
     hearsCommitted: (who, _areMany, edits) => `${who}は、${edits}がコミットされたと知りました。`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one, other) => `${one}と${other}の間の接続が切れています。`,
     cutNetwork: (some, others) => `ネットワークが分断されています。一方は${some}、もう一方は${others}です。`,
     mend: 'ネットワークが元に戻りました。',

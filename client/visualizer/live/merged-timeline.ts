@@ -174,7 +174,7 @@ export class MergedTimeline {
   /** Records user actions. The timeline counts as complete up to `at`. */
   do(actions: readonly UserAction[], at: Millis): void {
     this.#updateOffsets()
-    this.#fresh.push(...actions.map((deed): ReportedEvent => ({ tab: null, told: { is: 'deed', at, deed } })))
+    this.#fresh.push(...actions.map((action): ReportedEvent => ({ tab: null, told: { is: 'deed', at, deed: action } })))
     this.#completeTo(at)
   }
 

@@ -127,7 +127,7 @@ export const ENGLISH = {
       `${who} ${areMany ? 'learn' : 'learns'} that ${edits} ${count > 1 ? 'are' : 'is'} committed.`,
   },
 
-  deeds: {
+  actions: {
     cutLink: (one: string, other: string) => `The link between ${one} and ${other} is cut.`,
     cutNetwork: (some: string, others: string) => `The network is partitioned. On one side: ${some}; on the other: ${others}.`,
     mend: 'The network is repaired.',

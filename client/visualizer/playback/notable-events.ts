@@ -10,7 +10,7 @@ import type { DrawnNode, Event, StepEvent, MessageSummary, ClusterFrame, UserAct
 
 export interface Fact {
   /** `elected`: a new leader. `leader`: a leader stepping down, or the opening frame. `heartbeat`: a routine round of heartbeats. */
-  readonly kind: 'elected' | 'leader' | 'election' | 'log' | 'deed' | 'heartbeat'
+  readonly kind: 'elected' | 'leader' | 'election' | 'log' | 'action' | 'heartbeat'
   readonly nodes: readonly NodeId[]
   /** Merge key: consecutive facts with the same key become one sentence about all their nodes. */
   readonly together: string | null
@@ -74,16 +74,16 @@ export class NotableEvents {
         return []
       case 'gone': {
         const wasThere = before.nodes.some(({ id, state }) => id === event.node && state !== 'gone')
-        return wasThere && this.#stoppedNode !== event.node ? [factFor('deed', event.node, this.#texts.turns.isGone)] : []
+        return wasThere && this.#stoppedNode !== event.node ? [factFor('action', event.node, this.#texts.turns.isGone)] : []
       }
       case 'deed': {
         // An added item is narrated when it is submitted.
         if (event.deed.do === 'add') return []
         if (event.deed.do === 'open' && nodeIn(before, event.deed.node) === null)
-          return [factFor('deed', event.deed.node, this.#texts.membership.opens)]
+          return [factFor('action', event.deed.node, this.#texts.membership.opens)]
         this.#stoppedNode = event.deed.do === 'crash' || event.deed.do === 'leave' ? event.deed.node : null
         const { nodes, text } = describeAction(event.deed, this.#names, this.#texts)
-        return [{ kind: 'deed', nodes, together: null, edits: [], say: () => text }]
+        return [{ kind: 'action', nodes, together: null, edits: [], say: () => text }]
       }
     }
   }
@@ -95,7 +95,7 @@ export class NotableEvents {
       // A restarted node has lost its volatile state.
       for (const known of [this.#campaignReasons, this.#leaderContactAt, this.#lost, this.#failedPreVotes, this.#storing, this.#followed])
         known.delete(is.id)
-      return [factFor('deed', is.id, (who) => this.#texts.turns.isBack(who, is.term))]
+      return [factFor('action', is.id, (who) => this.#texts.turns.isBack(who, is.term))]
     }
     const why = this.#campaignReason(step)
     if (why !== null) this.#campaignReasons.set(is.id, why)
@@ -311,23 +311,23 @@ function describeAction(
   switch (action.do) {
     case 'cut': {
       const isLink = action.some.length === 1 && action.others.length === 1
-      const say = isLink ? texts.deeds.cutLink : texts.deeds.cutNetwork
+      const say = isLink ? texts.actions.cutLink : texts.actions.cutNetwork
       return { nodes: [...action.some, ...action.others], text: say(all(action.some), all(action.others)) }
     }
     case 'mend':
-      return { nodes: [], text: texts.deeds.mend }
+      return { nodes: [], text: texts.actions.mend }
     case 'slow': {
       const who = names(action.node)
-      return { nodes: [action.node], text: action.by > 0 ? texts.deeds.slow(who, action.by) : texts.deeds.quick(who) }
+      return { nodes: [action.node], text: action.by > 0 ? texts.actions.slow(who, action.by) : texts.actions.quick(who) }
     }
     case 'lose':
-      return { nodes: [], text: action.share > 0 ? texts.deeds.lose(Math.round(action.share * 100)) : texts.deeds.loseNone }
+      return { nodes: [], text: action.share > 0 ? texts.actions.lose(Math.round(action.share * 100)) : texts.actions.loseNone }
     case 'pause':
     case 'resume':
     case 'crash':
     case 'leave':
     case 'open':
-      return { nodes: [action.node], text: texts.deeds[action.do](names(action.node)) }
+      return { nodes: [action.node], text: texts.actions[action.do](names(action.node)) }
   }
 }
 

@@ -43,7 +43,7 @@ export async function findSeed(scenario: Scenario, rules: Practice['rules'], fro
 }
 
 export function practiceOf({ nodes, keeper, setup }: Scenario, rules: Practice['rules'], seed: number): Practice {
-  return { seed, nodes, rules, deeds: [], ...(keeper && { keeper }), ...(setup && { setup }) }
+  return { seed, nodes, rules, actions: [], ...(keeper && { keeper }), ...(setup && { setup }) }
 }
 
 async function plainStart(scenario: Scenario, practice: Practice): Promise<ScenarioStart | null> {
@@ -115,7 +115,7 @@ async function startTimeOf(scenario: Scenario, practice: Practice): Promise<Mill
 async function passesTrial(scenario: Scenario, { practice, timeline }: PracticeSimulation, at: Millis): Promise<boolean> {
   if (scenario.isLucky === undefined) return true
   const [first] = stagesOf(scenario, timeline.recording, at)
-  const trial = await PracticeSimulation.begin(withActions(practice, at, first?.offers[0]?.deeds ?? []))
+  const trial = await PracticeSimulation.begin(withActions(practice, at, first?.offers[0]?.actions ?? []))
   const end = at + TRIAL_MS
   await trial.runTo(end)
   return scenario.isLucky(trial.timeline.frameAt(end))

@@ -67,7 +67,7 @@ export const LOG_REPAIR: Scenario = {
         const { logRepair, space } = context.says
         return isCutOff(context) ? logRepair.check + space + logRepair.mend : logRepair.check
       },
-      offers: (context) => (isCutOff(context) ? [{ label: context.says.offers.mend, deeds: [{ do: 'mend' }] }] : []),
+      offers: (context) => (isCutOff(context) ? [{ label: context.says.offers.mend, actions: [{ do: 'mend' }] }] : []),
       question: (context) => {
         const { question, accepts, deletes, rejects } = context.says.logRepair
         return { text: question(followerName(context)), answers: [accepts, deletes, rejects], right: 2 }

@@ -16,7 +16,7 @@ export const MEMBERSHIP: Scenario = {
   steps: [
     {
       text: ({ now, name, says }) => says.membership.open(...quorumIn(now), name(NEWCOMER)),
-      offers: ({ name, says }) => [{ label: says.membership.openButton(name(NEWCOMER)), deeds: [{ do: 'open', node: NEWCOMER }] }],
+      offers: ({ name, says }) => [{ label: says.membership.openButton(name(NEWCOMER)), actions: [{ do: 'open', node: NEWCOMER }] }],
       until: ({ now }) => nodeIn(now, NEWCOMER) !== null,
     },
     {
@@ -46,7 +46,7 @@ export const MEMBERSHIP: Scenario = {
       text: (context) => context.says.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
       offers: ({ now, name, says }) => {
         const leaver = leaverIn(now)
-        return leaver === null ? [] : [{ label: says.membership.leaveButton(name(leaver.id)), deeds: [{ do: 'leave', node: leaver.id }] }]
+        return leaver === null ? [] : [{ label: says.membership.leaveButton(name(leaver.id)), actions: [{ do: 'leave', node: leaver.id }] }]
       },
       until: (context) => removedVoters(context).length > 0 && isConfigurationCommitted(context.now),
     },

@@ -25,7 +25,7 @@ export class Run {
   /** Playback was running when the user acted, so it resumes afterwards. */
   #wasPlaying = false
   /** The last user actions and their time. A phone takes a moment to fall asleep, and the action is recorded only then. */
-  #last = $state.raw<{ readonly at: Millis; readonly deeds: readonly UserAction[] } | null>(null)
+  #last = $state.raw<{ readonly at: Millis; readonly actions: readonly UserAction[] } | null>(null)
 
   /** The index of the answer that the user chose, by the text of its question. */
   readonly #predictions = new SvelteMap<string, number>()
@@ -37,7 +37,7 @@ export class Run {
   constructor(scenario: Scenario, rules: 'paper' | 'ours', jumps: () => boolean, from = 0) {
     this.#jumps = () => this.#goal !== null || jumps()
     this.#goal = { nth: from, presses: PRESSES_MAX }
-    const onreplaced = (after: 'beginning' | 'deeds'): void => {
+    const onreplaced = (after: 'beginning' | 'actions'): void => {
       if (after === 'beginning') this.playhead.first()
       else if (this.#wasPlaying) this.playhead.play()
       else this.playhead.next(this.#jumps())
@@ -57,7 +57,7 @@ export class Run {
   readonly offers = $derived.by((): readonly (StepButton & { readonly done: boolean })[] =>
     this.chapter.offers.map((offer) => ({
       ...offer,
-      done: this.#isPending(offer) || wasDone(this.source.timeline, offer.deeds, this.chapter.since, this.playhead.at),
+      done: this.#isPending(offer) || wasDone(this.source.timeline, offer.actions, this.chapter.since, this.playhead.at),
     })),
   )
 
@@ -65,7 +65,7 @@ export class Run {
   get due(): readonly UserAction[] {
     const { newest, stops, told } = this.source
     const hasOnlyHeartbeats = stops.slice(this.playhead.stop + 1).every(({ sentence }) => told[sentence]?.kind === 'heartbeat')
-    return hasOnlyHeartbeats && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.deeds ?? []) : []
+    return hasOnlyHeartbeats && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.actions ?? []) : []
   }
 
   /** Performs the actions that the step waits for, or else plays to the next sentence. */
@@ -104,7 +104,7 @@ export class Run {
       return this.#skipToGoal()
     }
     const isWaiting = this.chapter === this.source.newest
-    const actions = isWaiting ? this.offers.flatMap(({ done, deeds }) => (done ? [] : deeds)) : []
+    const actions = isWaiting ? this.offers.flatMap((offer) => (offer.done ? [] : offer.actions)) : []
     this.playhead.play()
     if (actions.length > 0) this.do(actions)
   }
@@ -128,14 +128,14 @@ export class Run {
     this.#wasPlaying = this.playhead.isPlaying
     this.playhead.pause()
     this.playhead.forget()
-    this.#last = { at: this.playhead.at, deeds: actions }
+    this.#last = { at: this.playhead.at, actions }
     this.source.do(this.playhead.at, actions)
   }
 
-  #isPending({ deeds: actions }: StepButton): boolean {
+  #isPending({ actions }: StepButton): boolean {
     const last = this.#last
     if (last === null || last.at < this.chapter.since || last.at >= this.playhead.at) return false
-    return JSON.stringify(last.deeds) === JSON.stringify(actions)
+    return JSON.stringify(last.actions) === JSON.stringify(actions)
   }
 
   close(): void {

@@ -69,7 +69,7 @@ export class ScenarioProgress {
     const step = this.#steps[nth]
     const context = this.#context()
     const [text, offers] = [step?.text(context) ?? '', step?.offers?.(context) ?? []]
-    const isAsOffered = !hasUserActed({ deeds: this.#actions.filter((action) => !this.#wasOffered(action)) })
+    const isAsOffered = !hasUserActed({ actions: this.#actions.filter((action) => !this.#wasOffered(action)) })
     const question = isAsOffered ? (step?.question?.(context) ?? null) : null
     const outcomeOf = isAsOffered ? (this.#stages.at(-1)?.question ?? null) : null
     const inspect = step?.inspect?.(context) ?? null
@@ -77,12 +77,12 @@ export class ScenarioProgress {
   }
 
   #wasOffered(action: UserAction): boolean {
-    const offered = this.#stages.flatMap(({ offers }) => offers.flatMap(({ deeds }) => deeds))
+    const offered = this.#stages.flatMap(({ offers }) => offers.flatMap(({ actions }) => actions))
     return offered.some((one) => JSON.stringify(one) === JSON.stringify(action))
   }
 
   #context(): ScenarioContext {
-    return { now: this.#frame, began: this.#began, deeds: this.#actions, events: this.#events, name: this.#name, says: this.#texts }
+    return { now: this.#frame, began: this.#began, actions: this.#actions, events: this.#events, name: this.#name, says: this.#texts }
   }
 }
 

@@ -13,7 +13,7 @@ export interface ScenarioContext {
   /** The frame at the start of the scenario. */
   readonly began: ClusterFrame
   /** The user's actions since the start. */
-  readonly deeds: readonly UserAction[]
+  readonly actions: readonly UserAction[]
   /** The events since the start. Look for messages here: `now.flights` is not kept up to date. */
   readonly events: readonly Event[]
   readonly name: NodeNames
@@ -23,7 +23,7 @@ export interface ScenarioContext {
 /** A button that does what the step asks for. The step also advances if its condition is met in another way. */
 export interface StepButton {
   readonly label: string
-  readonly deeds: readonly UserAction[]
+  readonly actions: readonly UserAction[]
 }
 
 /** Asks what happens next. The following step shows the outcome, so this step's text must not give it away. */
@@ -122,13 +122,13 @@ export function displayName({ name, says }: Pick<ScenarioContext, 'name' | 'says
 }
 
 export function addButton({ says }: ScenarioContext, text: string, node: DrawnNode | null | undefined): StepButton {
-  return { label: says.offers.add(text), deeds: node ? [{ do: 'add', node: node.id, text }] : [] }
+  return { label: says.offers.add(text), actions: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
 /** The button that makes the node reachable again: mend, resume or restart. */
 export function restoreButtons({ says, name }: ScenarioContext, node: DrawnNode | null): readonly StepButton[] {
   if (node === null) return []
-  if (node.state === 'up') return [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }]
+  if (node.state === 'up') return [{ label: says.offers.mend, actions: [{ do: 'mend' }] }]
   const act = node.state === 'paused' ? 'resume' : 'open'
-  return [{ label: says.offers[act](name(node.id)), deeds: [{ do: act, node: node.id }] }]
+  return [{ label: says.offers[act](name(node.id)), actions: [{ do: act, node: node.id }] }]
 }

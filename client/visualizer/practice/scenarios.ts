@@ -133,7 +133,7 @@ const LEADER_GONE: Scenario = {
       text: (context) => context.says.leaderGone.stop(displayName(context, leaderIn(context.began))),
       offers: ({ began, name, says }) => {
         const old = leaderIn(began)
-        return old === null ? [] : [{ label: says.offers.crash(name(old.id)), deeds: [{ do: 'crash', node: old.id }] }]
+        return old === null ? [] : [{ label: says.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
       },
       until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
     },
@@ -242,7 +242,10 @@ const CUT_IN_TWO: Scenario = {
       offers: (context) => [
         {
           label: context.says.offers.addBoth('Rope', 'Kite'),
-          deeds: [...addButton(context, 'Rope', leaderIn(context.now)).deeds, ...addButton(context, 'Kite', oldLeader(context)).deeds],
+          actions: [
+            ...addButton(context, 'Rope', leaderIn(context.now)).actions,
+            ...addButton(context, 'Kite', oldLeader(context)).actions,
+          ],
         },
       ],
       until: (context) => (agreedEdit(context) !== undefined && pendingEdit(context) !== undefined) || isHealed(context),
@@ -250,7 +253,7 @@ const CUT_IN_TWO: Scenario = {
     {
       text: (context) =>
         context.says.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
-      offers: ({ says }) => [{ label: says.offers.mend, deeds: [{ do: 'mend' }] }],
+      offers: ({ says }) => [{ label: says.offers.mend, actions: [{ do: 'mend' }] }],
       until: (context) => isOldFollowing(context) || isHealed(context),
     },
     {
@@ -284,7 +287,7 @@ function isAtLeader(now: ClusterFrame, edit: Edit, has: (node: DrawnNode, edit: 
 
 function hasLeft(context: ScenarioContext): boolean {
   const old = oldLeader(context)
-  return context.deeds.some((action) => action.do === 'leave' && action.node === old?.id)
+  return context.actions.some((action) => action.do === 'leave' && action.node === old?.id)
 }
 
 /** True if the initial leader reaches a majority again, and either leads or follows a leader. */
@@ -329,7 +332,9 @@ function partitionButtons({ now, began, says }: ScenarioContext): readonly StepB
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []
   const some = [old.id, companion.id]
-  return [{ label: says.offers.cut, deeds: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] }]
+  return [
+    { label: says.offers.cut, actions: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] },
+  ]
 }
 
 // The keeper scenario (A17): the keeper leads, and commits do not wait for sleeping phones.
@@ -388,13 +393,13 @@ function asleep(now: ClusterFrame): readonly DrawnNode[] {
 
 function sleepButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
   const next = awake(now)
-  return next === null ? [] : [{ label: says.offers.pause(name(next.id)), deeds: [{ do: 'pause', node: next.id }] }]
+  return next === null ? [] : [{ label: says.offers.pause(name(next.id)), actions: [{ do: 'pause', node: next.id }] }]
 }
 
 function wakeButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
   const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
-  return [{ label, deeds: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
+  return [{ label, actions: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
 }
 
 /** All scenarios, in the recommended order. */

@@ -29,6 +29,6 @@ export function scripted(action: UserAction): UserAction & { readonly isScripted
 }
 
 /** True if any of the actions is the user's own. */
-export function hasUserActed({ deeds: actions }: { readonly deeds: readonly UserAction[] }): boolean {
+export function hasUserActed({ actions }: { readonly actions: readonly UserAction[] }): boolean {
   return actions.some((action) => !('isScripted' in action))
 }

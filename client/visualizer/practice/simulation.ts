@@ -43,7 +43,7 @@ export interface Practice {
   readonly keeper?: Participant
   readonly setup?: ClusterSetup
   /** The user's actions, in time order. */
-  readonly deeds: readonly { readonly at: Millis; readonly deed: UserAction }[]
+  readonly actions: readonly { readonly at: Millis; readonly action: UserAction }[]
 }
 
 /** The simulated participants. A four-node practice uses the first four. */
@@ -79,7 +79,7 @@ export async function recordPractice(practice: Practice, until: Millis): Promise
  * a microsecond later, so the user has not seen them yet.
  */
 export function withActions(practice: Practice, at: Millis, actions: readonly UserAction[]): Practice {
-  return { ...practice, deeds: [...practice.deeds.filter((before) => before.at < at), ...actions.map((action) => ({ at, deed: action }))] }
+  return { ...practice, actions: [...practice.actions.filter((before) => before.at < at), ...actions.map((action) => ({ at, action }))] }
 }
 
 interface Fault {
@@ -100,7 +100,7 @@ export class PracticeSimulation {
   #faults: readonly Fault[] = []
 
   private constructor(practice: Practice) {
-    const { seed, nodes, deeds: actions, keeper } = practice
+    const { seed, nodes, actions, keeper } = practice
     this.practice = practice
     this.timeline = new RecordingTimeline({
       crew: [...(keeper ? [keeper] : []), ...PARTICIPANTS].slice(0, nodes),
@@ -113,7 +113,7 @@ export class PracticeSimulation {
       this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
     this.#openAll(this.timeline.crew)
-    for (const { at, deed: action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
+    for (const { at, action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
   }
 
   static async begin(practice: Practice): Promise<PracticeSimulation> {
@@ -141,7 +141,7 @@ export class PracticeSimulation {
 
   /** Simulates up to `at` and a little beyond. Seeking backwards is handled by the timeline. */
   async runTo(at: Millis): Promise<void> {
-    const slowness = this.practice.deeds.reduce((sum, { deed: action }) => sum + (action.do === 'slow' ? action.by : 0), 0)
+    const slowness = this.practice.actions.reduce((sum, { action }) => sum + (action.do === 'slow' ? action.by : 0), 0)
     const end = at + AHEAD_MS + slowness + OPENING_MS
     if (end > this.#simulation.now) await this.#simulation.run(end)
   }

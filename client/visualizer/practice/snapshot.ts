@@ -18,14 +18,14 @@ export const SNAPSHOT: Scenario = {
       text: (context) => context.says.snapshot.crash(context.name(lastFollower(context))),
       offers: (context) => {
         const node = lastFollower(context)
-        return [{ label: context.says.offers.crash(context.name(node)), deeds: [{ do: 'crash', node }] }]
+        return [{ label: context.says.offers.crash(context.name(node)), actions: [{ do: 'crash', node }] }]
       },
       until: (context) => absent(context) !== null && absent(context)?.state !== 'up',
     },
     {
       text: (context) => context.says.snapshot.away(absentName(context), lastIndexOf(absent(context))),
       offers: (context) => [
-        { label: context.says.snapshot.addButton, deeds: ITEMS.flatMap((item) => addButton(context, item, writer(context)).deeds) },
+        { label: context.says.snapshot.addButton, actions: ITEMS.flatMap((item) => addButton(context, item, writer(context)).actions) },
       ],
       until: (context) => isBack(context) || needsSnapshot(context),
     },
@@ -80,7 +80,7 @@ function lastFollower({ began }: ScenarioContext): NodeId {
 }
 
 /** The first node that the user stopped, in its current state. */
-function absent({ now, deeds: actions }: ScenarioContext): DrawnNode | null {
+function absent({ now, actions }: ScenarioContext): DrawnNode | null {
   const [stopped = null] = actions.flatMap((one) => (one.do === 'crash' || one.do === 'leave' || one.do === 'pause' ? [one.node] : []))
   return nodeIn(now, stopped)
 }

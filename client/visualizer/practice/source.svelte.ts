@@ -16,7 +16,7 @@ const MORE_MS: Millis = 600
 export class PracticeSource implements Source {
   readonly #scenario: Scenario
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-  readonly #onreplaced: (after: 'beginning' | 'deeds') => void
+  readonly #onreplaced: (after: 'beginning' | 'actions') => void
   readonly #onidle: () => void
   #timeline = $state.raw(new RecordingTimeline({ crew: [], from: blankFrame(0), events: [] }))
   #story = $state.raw(new RecordingTranscript(this.#timeline, null))
@@ -27,13 +27,13 @@ export class PracticeSource implements Source {
   #pendingChanges = 0
   #pendingRequests = 0
   /** The pending action request. Further actions at the same time are appended to it. */
-  #pendingActions: Extract<WorkerRequest, { is: 'deeds' }> | null = null
+  #pendingActions: Extract<WorkerRequest, { is: 'actions' }> | null = null
 
   /**
    * `onreplaced` is called when the timeline is replaced. After user actions, the new one is identical up to their time. `onidle` is called
    * when the Worker has answered every request.
    */
-  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'deeds') => void, onidle: () => void) {
+  constructor(scenario: Scenario, rules: 'paper' | 'ours', onreplaced: (after: 'beginning' | 'actions') => void, onidle: () => void) {
     this.#onidle = onidle
     this.#scenario = scenario
     this.#onreplaced = onreplaced
@@ -87,9 +87,9 @@ export class PracticeSource implements Source {
 
   /** Drops everything after `at` and continues with these actions. A double click applies them once. */
   do(at: Millis, actions: readonly UserAction[]): void {
-    const before = this.#pendingActions?.at === at ? this.#pendingActions.deeds : []
+    const before = this.#pendingActions?.at === at ? this.#pendingActions.actions : []
     if (JSON.stringify(before.slice(-actions.length)) === JSON.stringify(actions)) return
-    this.#pendingActions = { is: 'deeds', at, deeds: [...before, ...actions] }
+    this.#pendingActions = { is: 'actions', at, actions: [...before, ...actions] }
     this.#change(this.#pendingActions)
   }
 
@@ -120,7 +120,7 @@ export class PracticeSource implements Source {
     } else this.#timeline.add(events)
     this.#story.read()
     this.#until = until
-    if (begun !== null) this.#onreplaced(this.#isReady ? 'deeds' : 'beginning')
+    if (begun !== null) this.#onreplaced(this.#isReady ? 'actions' : 'beginning')
     this.#isReady = true
     if (!this.isBusy) this.#onidle()
   }

@@ -9,7 +9,7 @@ import { PracticeSimulation, withActions, type Practice } from './simulation.ts'
 export type WorkerRequest =
   | { readonly is: 'begin'; readonly scenario: Scenario['id']; readonly rules: Practice['rules'] }
   /** Drops everything after `at` and continues with these user actions. */
-  | { readonly is: 'deeds'; readonly at: Millis; readonly deeds: readonly UserAction[] }
+  | { readonly is: 'actions'; readonly at: Millis; readonly actions: readonly UserAction[] }
   | { readonly is: 'more'; readonly until: Millis }
 
 export interface WorkerResponse {
@@ -42,12 +42,12 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
   const before = running
   if (request.is === 'begin') running = await start(await findStart(request.scenario, request.rules))
   if (running === null) return
-  if (request.is === 'deeds') {
+  if (request.is === 'actions') {
     const { practice, at } = running.beginning
-    running = await start({ practice: withActions(practice, request.at, request.deeds), at })
+    running = await start({ practice: withActions(practice, request.at, request.actions), at })
   }
   const { beginning, simulation, sent } = running
-  const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'deeds' ? request.at + MORE_MS : request.until
+  const until = request.is === 'begin' ? beginning.at + MORE_MS : request.is === 'actions' ? request.at + MORE_MS : request.until
   await simulation.runTo(until)
   const { crew, from } = simulation.timeline.recording
   const events = simulation.timeline.since(sent)

@@ -14,7 +14,7 @@ import { PARTICIPANTS, recordPractice, type Practice } from '../../../client/vis
 import { drawn, entry, frameOf } from '../fixture.ts'
 
 async function narrate(practice: Partial<Practice>, until: number): Promise<readonly string[]> {
-  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds: [], ...practice }, until)
+  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', actions: [], ...practice }, until)
   const sentences = narrateAll(recording)
   const times = sentences.map(({ at }) => at)
   // Playback steps from sentence to sentence, so no two may have the same time.
@@ -22,13 +22,13 @@ async function narrate(practice: Partial<Practice>, until: number): Promise<read
   return sentences.flatMap(({ kind, text }) => (kind === 'heartbeat' ? [] : [text]))
 }
 
-const at = (time: number, deed: UserAction): Practice['deeds'][number] => ({ at: time, deed })
+const at = (time: number, action: UserAction): Practice['actions'][number] => ({ at: time, action })
 
 /** Records a scenario with user actions, timed relative to its start `at`. The first leader is renamed to Ana. */
 async function recorded(
   id: Scenario['id'],
   until: number,
-  actionsOf: (leader: NodeId, others: readonly NodeId[]) => Practice['deeds'],
+  actionsOf: (leader: NodeId, others: readonly NodeId[]) => Practice['actions'],
 ): Promise<{ readonly recording: Recording; readonly at: number }> {
   const { practice, at } = (await findSeed(
     SCENARIOS.find((one) => one.id === id)!,
@@ -36,8 +36,8 @@ async function recorded(
   ))!
   const leader = leaderIn(frameAt(await recordPractice(practice, at), at))!.id
   const others = PARTICIPANTS.map(({ node }) => node).filter((node) => node !== leader)
-  const deeds = actionsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
-  const recording = await recordPractice({ ...practice, deeds }, at + until)
+  const actions = actionsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
+  const recording = await recordPractice({ ...practice, actions }, at + until)
   const crew = [leader, ...others].map((node, nth) => ({ ...PARTICIPANTS[nth]!, node }))
   return { recording: { ...recording, crew }, at }
 }
@@ -138,8 +138,8 @@ test('narrates a split vote and the election after it', async () => {
 })
 
 test('narrates a pre-vote, a farewell, a restart and a pause under the rules of real tabs', async () => {
-  const deeds = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
-  expect(await narrate({ rules: 'ours', deeds }, 850)).toMatchInlineSnapshot(`
+  const actions = [at(450, { do: 'leave', node: 'ana' }), at(700, { do: 'open', node: 'ana' }), at(850, { do: 'pause', node: 'dov' })]
+  expect(await narrate({ rules: 'ours', actions }, 850)).toMatchInlineSnapshot(`
     [
       "Ana timed out waiting for a leader. It asks whether it could win term 1.",
       "Ana learns that a majority would vote for it. It requests votes for term 1.",
@@ -162,8 +162,8 @@ test('narrates a pre-vote, a farewell, a restart and a pause under the rules of 
 })
 
 test('a heartbeat sentence names the members that the heartbeats do not reach', async () => {
-  const deeds = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
-  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, 450)
+  const actions = [at(300, { do: 'cut', some: ['ana', 'ben'], others: ['chi', 'dov', 'eve'] }), at(400, { do: 'crash', node: 'ben' })]
+  const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', actions }, 450)
   const beats = narrateAll(recording).flatMap(({ kind, text }) => (kind === 'heartbeat' && text.startsWith('Ana') ? [text] : []))
   expect([...new Set(beats)]).toEqual([
     'Ana sends heartbeats, which reset the others’ timers.',
@@ -183,7 +183,7 @@ test("a stale leader's heartbeat sentence names the members that will refuse the
 })
 
 test("a node that is notified of its leader's crash gives that as its reason to campaign", async () => {
-  const sentences = await narrate({ rules: 'ours', deeds: [at(400, { do: 'crash', node: 'ana' })] }, 700)
+  const sentences = await narrate({ rules: 'ours', actions: [at(400, { do: 'crash', node: 'ana' })] }, 700)
   const [asks] = sentences.filter((text) => text.includes('could win term 2'))
   expect(asks).toMatch(/^\w+ learned that Ana is gone\. It asks whether it could win term 2\.$/)
 })
@@ -203,7 +203,7 @@ test('R5: an entry of an earlier term is narrated as committed through an entry 
 })
 
 test('a cut between two nodes is narrated as a cut link, not as a partition', async () => {
-  const [cut] = (await narrate({ deeds: [at(300, { do: 'cut', some: ['ana'], others: ['ben'] })] }, 310)).slice(-1)
+  const [cut] = (await narrate({ actions: [at(300, { do: 'cut', some: ['ana'], others: ['ben'] })] }, 310)).slice(-1)
   expect(cut).toBe('The link between Ana and Ben is cut.')
 })
 

@@ -47,7 +47,7 @@ interface Run {
 function practiceOf(seed: number): Practice {
   const prng = new Prng(seed, 'faults')
   const ids = PARTICIPANTS.map(({ node }) => node)
-  const deeds: { at: number; deed: UserAction }[] = []
+  const actions: { at: number; action: UserAction }[] = []
   for (let at = 300; at < UNTIL - 700; at += 700) {
     const [node, other] = [prng.pick(ids), prng.pick(ids)]
     const cut: UserAction = { do: 'cut', some: [node, other], others: ids.filter((id) => id !== node && id !== other) }
@@ -66,40 +66,40 @@ function practiceOf(seed: number): Practice {
         { do: 'open', node },
       ],
     ])
-    deeds.push({ at, deed: fault })
-    for (const [k, id] of ids.entries()) deeds.push({ at: at + 5 + 30 * k, deed: { do: 'add', node: id, text: `Item ${at} ${k}` } })
-    deeds.push({ at: at + 500, deed: repair })
+    actions.push({ at, action: fault })
+    for (const [k, id] of ids.entries()) actions.push({ at: at + 5 + 30 * k, action: { do: 'add', node: id, text: `Item ${at} ${k}` } })
+    actions.push({ at: at + 500, action: repair })
   }
   const setup = [{}, { settings: { appendBytes: 1 } }, { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 }][seed % 3]!
-  return { seed, nodes: 5, rules: seed % 2 === 0 ? 'paper' : 'ours', setup, deeds }
+  return { seed, nodes: 5, rules: seed % 2 === 0 ? 'paper' : 'ours', setup, actions }
 }
 
 /** Faults that depend on who leads, for the cases that random ones rarely produce. */
 async function directedPractices(): Promise<readonly Practice[]> {
-  const base: Practice = { seed: 1, nodes: 5, rules: 'paper', deeds: [] }
+  const base: Practice = { seed: 1, nodes: 5, rules: 'paper', actions: [] }
   const ids = PARTICIPANTS.map(({ node }) => node)
-  const leaderAt = async (deeds: Practice['deeds'], at: number): Promise<string> =>
-    leaderIn(frameAt(await recordPractice({ ...base, deeds }, at), at))!.id
-  const deed = (at: number, action: UserAction): Practice['deeds'][number] => ({ at, deed: action })
+  const leaderAt = async (actions: Practice['actions'], at: number): Promise<string> =>
+    leaderIn(frameAt(await recordPractice({ ...base, actions }, at), at))!.id
+  const timed = (at: number, action: UserAction): Practice['actions'][number] => ({ at, action })
   const cutOff = (...some: string[]): UserAction => ({ do: 'cut', some, others: ids.filter((id) => !some.includes(id)) })
-  const adds = (at: number, node: string, count: number): Practice['deeds'] =>
-    Array.from({ length: count }, (_, k) => deed(at + 10 * k, { do: 'add', node, text: `Item ${k}` }))
+  const adds = (at: number, node: string, count: number): Practice['actions'] =>
+    Array.from({ length: count }, (_, k) => timed(at + 10 * k, { do: 'add', node, text: `Item ${k}` }))
   const leader = await leaderAt([], 600)
   const [follower, other] = ids.filter((id) => id !== leader) as [string, string]
-  const isolated = [deed(600, cutOff(leader)), ...adds(605, leader, 3)]
-  const conflict = [...isolated, deed(1_300, { do: 'crash', node: await leaderAt(isolated, 1_300) }), deed(1_301, { do: 'mend' })]
+  const isolated = [timed(600, cutOff(leader)), ...adds(605, leader, 3)]
+  const conflict = [...isolated, timed(1_300, { do: 'crash', node: await leaderAt(isolated, 1_300) }), timed(1_301, { do: 'mend' })]
   const inherited = [
-    deed(600, cutOff(leader, follower)),
+    timed(600, cutOff(leader, follower)),
     ...adds(605, leader, 2),
-    ...[leader, other].map((node) => deed(660, { do: 'crash', node })),
-    deed(661, { do: 'mend' }),
+    ...[leader, other].map((node) => timed(660, { do: 'crash', node })),
+    timed(661, { do: 'mend' }),
   ]
-  const absent = [deed(600, { do: 'crash', node: follower }), ...adds(1_000, leader, 40), deed(2_000, { do: 'open', node: follower })]
+  const absent = [timed(600, { do: 'crash', node: follower }), ...adds(1_000, leader, 40), timed(2_000, { do: 'open', node: follower })]
   return [
-    { ...base, deeds: conflict },
-    { ...base, deeds: inherited, setup: { settings: { appendBytes: 1 } } },
-    { ...base, deeds: absent, setup: { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 } },
-    { ...base, deeds: [...adds(600, follower, 3), ...adds(600, other, 3)], setup: { settings: { uncommittedMax: 1 } } },
+    { ...base, actions: conflict },
+    { ...base, actions: inherited, setup: { settings: { appendBytes: 1 } } },
+    { ...base, actions: absent, setup: { settings: { logTail: 1, chunkBytes: 200 }, snapshotAfter: 300 } },
+    { ...base, actions: [...adds(600, follower, 3), ...adds(600, other, 3)], setup: { settings: { uncommittedMax: 1 } } },
   ]
 }
 

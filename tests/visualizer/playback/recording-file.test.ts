@@ -13,14 +13,14 @@ import { runSeed } from '../../sim/harness/run.ts'
 let recording: Recording
 
 beforeAll(async () => {
-  const deeds = [
-    { at: 250, deed: { do: 'add', node: 'ben', text: 'Rope <b>' } },
-    { at: 300, deed: { do: 'cut', some: ['ana'], others: ['ben'] } },
-    { at: 320, deed: { do: 'slow', node: 'dov', by: 30 } },
-    { at: 330, deed: { do: 'lose', share: 0.1 } },
-    { at: 340, deed: { do: 'leave', node: 'eve' } },
+  const actions = [
+    { at: 250, action: { do: 'add', node: 'ben', text: 'Rope <b>' } },
+    { at: 300, action: { do: 'cut', some: ['ana'], others: ['ben'] } },
+    { at: 320, action: { do: 'slow', node: 'dov', by: 30 } },
+    { at: 330, action: { do: 'lose', share: 0.1 } },
+    { at: 340, action: { do: 'leave', node: 'eve' } },
   ] as const
-  recording = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', deeds }, 500)
+  recording = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions }, 500)
 })
 
 const refusalOf = (value: unknown): string | null => {

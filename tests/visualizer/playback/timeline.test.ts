@@ -55,8 +55,8 @@ test('an event that is added late changes every frame after its time', () => {
 })
 
 test('a folded timeline gives the same frames from the fold on, and can still grow', async () => {
-  const deeds = [{ at: 250, deed: { do: 'slow', node: 'chi', by: 60 } as const }]
-  const recording = await recordPractice({ seed: 3, nodes: 5, rules: 'paper', deeds }, 900)
+  const actions = [{ at: 250, action: { do: 'slow', node: 'chi', by: 60 } as const }]
+  const recording = await recordPractice({ seed: 3, nodes: 5, rules: 'paper', actions }, 900)
   const middle = recording.events.findIndex(({ at }) => at > 600)
   const timeline = new RecordingTimeline({ ...recording, events: recording.events.slice(0, middle) })
   timeline.foldTo(390)

@@ -115,10 +115,10 @@ test('Next alone shows an entry on a majority being overwritten, and every sente
 
 test('had the entry of term 3 reached a majority, the rival would be refused and the item would stay at index 2', async () => {
   const { practice } = (await findSeed(FIGURE_8, 'paper'))!
-  const splitAt = practice.deeds.findLast(({ deed }) => deed.do === 'cut')!.at
+  const splitAt = practice.actions.findLast(({ action }) => action.do === 'cut')!.at
   // The same run, but the second split comes a round trip later and stays.
-  const deeds = practice.deeds.filter(({ at }) => at <= splitAt).map((one) => (one.at === splitAt ? { ...one, at: splitAt + 40 } : one))
-  const recording = await recordPractice({ ...practice, deeds }, splitAt + 1_500)
+  const actions = practice.actions.filter(({ at }) => at <= splitAt).map((one) => (one.at === splitAt ? { ...one, at: splitAt + 40 } : one))
+  const recording = await recordPractice({ ...practice, actions }, splitAt + 1_500)
   const replies = recording.events
     .flatMap((event) => (event.is === 'turn' && event.at > splitAt ? event.said : []))
     .filter(({ type, to }) => type === 'RequestVoteReply' && to === 'eve')

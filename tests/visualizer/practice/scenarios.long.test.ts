@@ -35,7 +35,7 @@ async function play(scenario: Scenario, { practice, at }: ScenarioStart): Promis
     if (stages.length === pressed) continue
     pressed = stages.length
     // Even an empty list of actions would cancel the rest of a script.
-    if (offers[0] !== undefined) done = withActions(done, since, offers[0].deeds)
+    if (offers[0] !== undefined) done = withActions(done, since, offers[0].actions)
     until = since
   }
   return stages
@@ -77,7 +77,7 @@ async function begin(id: Scenario['id']): Promise<Begun> {
 /** The scenario's step and text after these user actions, each timed relative to its start. */
 async function textAfter(
   { scenario, beginning }: Begun,
-  ...done: readonly (readonly [after: number, deed: UserAction])[]
+  ...done: readonly (readonly [after: number, action: UserAction])[]
 ): Promise<string> {
   const { practice, at } = beginning
   const changed = done.reduce((sum, [after, action]) => withActions(sum, at + after, [action]), practice)

@@ -37,16 +37,16 @@ function drawAction(prng: Prng): UserAction {
 }
 
 function drawPractice(seed: number): Practice {
-  const prng = new Prng(seed, 'deeds')
+  const prng = new Prng(seed, 'actions')
   const times = Array.from({ length: 12 }, () => prng.between(0, 1_000)).toSorted((a, b) => a - b)
-  const deeds = times.map((at) => ({ at, deed: drawAction(prng) }))
-  return { seed, nodes: 5, rules: prng.pick(['paper', 'ours']), deeds }
+  const actions = times.map((at) => ({ at, action: drawAction(prng) }))
+  return { seed, nodes: 5, rules: prng.pick(['paper', 'ours']), actions }
 }
 
 describe('PracticeSimulation', () => {
   test('E2: a practice starts with full election timeouts of 150 to 300 ms, as its first scenario says', async () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const { timeline } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', deeds: [] })
+      const { timeline } = await PracticeSimulation.begin({ seed, nodes: 5, rules: 'paper', actions: [] })
       const left = timeline.frameAt(0).nodes.map(({ deadline }) => deadline!)
       expect(left).toHaveLength(5)
       expect(Math.min(...left), `seed ${seed}`).toBeGreaterThan(148)
@@ -75,10 +75,10 @@ describe('PracticeSimulation', () => {
     const practice = drawPractice(7)
     const recording = await recordPractice(practice, 1_000)
     expect(await recordPractice(practice, 1_000)).toEqual(recording)
-    const [first] = practice.deeds
+    const [first] = practice.actions
     const at = first!.at + 1
     const changed = withActions(practice, at, [{ do: 'crash', node: 'eve' }])
-    expect(changed.deeds).toEqual([first, { at, deed: { do: 'crash', node: 'eve' } }])
+    expect(changed.actions).toEqual([first, { at, action: { do: 'crash', node: 'eve' } }])
     const other = await recordPractice(changed, 1_000)
     expect(frameAt(other, at)).toEqual(frameAt(recording, at))
     expect(frameAt(other, 1_000)).not.toEqual(frameAt(recording, 1_000))
@@ -94,7 +94,7 @@ describe('PracticeSimulation', () => {
   })
 
   test('a user action is dropped when the user goes back to its time and performs another', async () => {
-    const crashed = withActions({ seed: 1, nodes: 5, rules: 'paper', deeds: [] }, 300, [{ do: 'crash', node: 'ana' }])
+    const crashed = withActions({ seed: 1, nodes: 5, rules: 'paper', actions: [] }, 300, [{ do: 'crash', node: 'ana' }])
     const stateOfAna = async (practice: Practice): Promise<string | undefined> =>
       frameAt(await recordPractice(practice, 400), 400).nodes.find(({ id }) => id === 'ana')?.state
     expect(await stateOfAna(crashed)).toBe('gone')
@@ -108,8 +108,8 @@ describe('PracticeSimulation', () => {
 
 describe('network faults in a practice', () => {
   /** Summarizes loss and latency of the messages sent in this period, on Ana's links and on all others. */
-  async function linkSummary(deeds: Practice['deeds'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
-    const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', deeds }, to)
+  async function linkSummary(actions: Practice['actions'], from: number, to: number): Promise<readonly [ana: string, others: string]> {
+    const recording = await recordPractice({ seed: 1, nodes: 5, rules: 'paper', actions }, to)
     const flights = new Map<string, Flight>()
     for (let at = from; at < to; at += 2) for (const flight of frameAt(recording, at).flights) flights.set(JSON.stringify(flight), flight)
     const summarize = (some: readonly Flight[]): string => {
@@ -122,12 +122,12 @@ describe('network faults in a practice', () => {
     return [summarize(all.filter(isOfAna)), summarize(all.filter((flight) => !isOfAna(flight)))]
   }
   const others = ['ben', 'chi', 'dov', 'eve']
-  const cut = { at: 300, deed: { do: 'cut', some: ['ana'], others } } as const
-  const slow = { at: 300, deed: { do: 'slow', node: 'ana', by: 60 } } as const
-  const lose = { at: 300, deed: { do: 'lose', share: 0.5 } } as const
+  const cut = { at: 300, action: { do: 'cut', some: ['ana'], others } } as const
+  const slow = { at: 300, action: { do: 'slow', node: 'ana', by: 60 } } as const
+  const lose = { at: 300, action: { do: 'lose', share: 0.5 } } as const
   // Ana is leader, so the others exchange messages only after she is gone.
-  const elect = { at: 301, deed: { do: 'pause', node: 'ana' } } as const
-  const mend = { at: 800, deed: { do: 'mend' } } as const
+  const elect = { at: 301, action: { do: 'pause', node: 'ana' } } as const
+  const mend = { at: 800, action: { do: 'mend' } } as const
 
   test('a partition drops all messages between its sides, and no others, until it is mended', async () => {
     expect(await linkSummary([cut], 350, 700)).toEqual(['all lost, quick', 'none lost, quick'])
@@ -136,13 +136,13 @@ describe('network faults in a practice', () => {
 
   test('a slowed node stays slow until its delay is reset or the network is mended', async () => {
     expect((await linkSummary([slow], 350, 700))[0]).toBe('none lost, slow')
-    expect((await linkSummary([slow, { at: 400, deed: { ...slow.deed, by: 0 } }], 500, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([slow, { at: 400, action: { ...slow.action, by: 0 } }], 500, 700))[0]).toBe('none lost, quick')
     expect((await linkSummary([slow, mend], 950, 1_200))[0]).toBe('none lost, quick')
   })
 
   test('random message loss affects all links until it is turned off', async () => {
     expect((await linkSummary([lose], 350, 700))[0]).toBe('some lost, quick')
-    expect((await linkSummary([lose, { at: 400, deed: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe('none lost, quick')
+    expect((await linkSummary([lose, { at: 400, action: { do: 'lose', share: 0 } }], 410, 700))[0]).toBe('none lost, quick')
     expect((await linkSummary([lose, elect], 500, 900))[1]).toBe('some lost, quick')
   })
 })
