@@ -50,10 +50,7 @@ const ELECTION: Scenario = {
     },
     {
       text: ({ says }) => says.election.timers,
-      // A candidate saves its vote before it sends anything, and the next step must show the requests.
-      until: ({ now, events }) =>
-        candidateIn(now) !== null &&
-        events.some((event) => event.is === 'turn' && event.said.some((sent) => sent.type === 'RequestVote' && !isPreVote(sent))),
+      until: (context) => campaigning(context).length > 0,
     },
     {
       text: (context) => context.says.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
@@ -188,8 +185,8 @@ const SPLIT_VOTE: Scenario = {
   steps: [
     {
       text: ({ says }) => says.splitVote.together,
-      until: ({ now }) =>
-        leaderIn(now) !== null || now.nodes.filter(({ role, term }) => role === 'candidate' && term === latestTerm(now)).length === 2,
+      until: (context) =>
+        leaderIn(context.now) !== null || campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
     },
     {
       text: ({ says }) => says.splitVote.both,
@@ -310,6 +307,15 @@ function sidesOf({ now, began }: ScenarioContext): readonly [here: readonly Node
   const old = leaderIn(began)
   const here = old === null ? [] : sideOf(now, old.id)
   return [here, now.nodes.flatMap(({ id }) => (here.includes(id) ? [] : [id]))]
+}
+
+/** The candidates whose vote requests have left. A candidate first saves its own vote, and a step about the requests must show them. */
+function campaigning({ now, events }: ScenarioContext): readonly DrawnNode[] {
+  const requests = events.flatMap((event) => (event.is === 'turn' ? event.said : [])).filter((sent) => sent.type === 'RequestVote')
+  return now.nodes.filter(
+    ({ id, role, term, state }) =>
+      role === 'candidate' && state === 'up' && requests.some((sent) => sent.from === id && sent.term === term && !isPreVote(sent)),
+  )
 }
 
 /** The latest edit that was agreed on the side of the partition opposite the old leader. */

@@ -118,6 +118,15 @@ test('the split-vote and cut-in-two scenarios also end when the vote is not spli
   expect(await textAfter(begun, [0, cutOff], [500, { do: 'mend' }])).toMatch(/^7: All nodes follow one leader again/)
 })
 
+test('the split-vote step that says both candidates request votes shows the requests of both', async () => {
+  const scenario = SCENARIOS.find(({ id }) => id === 'split-vote')!
+  const start = (await findSeed(scenario, 'paper'))!
+  const { since, text } = (await play(scenario, start))[1]!
+  const { flights } = frameAt(await recordPractice(start.practice, since + CHECK_MS), since)
+  expect(text).toMatch(/^Both request votes/)
+  expect(new Set(flights.filter(({ type }) => type === 'RequestVote').map(({ from }) => from)).size).toBe(2)
+})
+
 test('the texts of the cut-in-two scenario name the nodes and edits involved', async () => {
   const scenario = SCENARIOS.find(({ id }) => id === 'cut-in-two')!
   const stages = await play(scenario, (await findSeed(scenario, 'paper'))!)
