@@ -25,7 +25,10 @@ export const SNAPSHOT: Scenario = {
     {
       text: (context) => context.says.snapshot.away(absentName(context), lastIndexOf(absent(context))),
       offers: (context) => [
-        { label: context.says.snapshot.addButton, actions: ITEMS.flatMap((item) => addButton(context, item, writer(context)).actions) },
+        {
+          label: context.says.snapshot.addButton,
+          actions: itemsToCompact(context).flatMap((item) => addButton(context, item, writer(context)).actions),
+        },
       ],
       until: (context) => isBack(context) || needsSnapshot(context),
     },
@@ -73,6 +76,15 @@ export const SNAPSHOT: Scenario = {
       text: (context) => context.says.snapshot[hasInstalled(context) ? 'caughtUp' : 'notNeeded'](absentName(context)),
     },
   ],
+}
+
+/**
+ * Enough items to trigger a compaction. The user's own items may have caused one already, and the next is due only once the log is as
+ * large as that snapshot.
+ */
+function itemsToCompact({ actions }: ScenarioContext): readonly string[] {
+  const own = actions.filter((action) => action.do === 'add').length
+  return [...ITEMS, ...Array.from({ length: own === 0 ? 0 : own + ITEMS.length }, (_, k) => `Item ${k + 1}`)]
 }
 
 function lastFollower({ began }: ScenarioContext): NodeId {

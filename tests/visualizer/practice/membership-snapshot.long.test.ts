@@ -15,7 +15,7 @@ import { shapeOf } from '../../../client/visualizer/shape.ts'
 import type { ClusterFrame, DrawnNode, StepEvent, UserAction } from '../../../shared/trace/types.ts'
 import { begin, settle, startInProcessWorker } from '../practice-in-process.ts'
 
-const PRESSES_MAX = 40
+const PRESSES_MAX = 200
 
 beforeAll(startInProcessWorker)
 afterAll(() => {
@@ -192,6 +192,13 @@ test('the snapshot scenario claims no snapshot if the node returns before the lo
   expect(turns.flatMap(({ said }) => said.map(({ type }) => type))).not.toContain('InstallSnapshot')
   expect(steps.at(-1)!.text).toMatch(/has caught up without a snapshot\./)
   expect(steps.map(({ text }) => text).join(' ')).not.toMatch(/has replaced|InstallSnapshot/)
+})
+
+test.each([1, 2, 3, 4, 6, 12])('Next alone leads to a snapshot transfer after the user has first added %i items', async (count) => {
+  const { steps } = await walk(SNAPSHOT, 'paper', ({ chapter, playhead }) =>
+    Array.from({ length: chapter.nth === 0 ? count : 0 }, (_, k) => ({ do: 'add', node: leaderIn(playhead.frame)!.id, text: `Own ${k}` })),
+  )
+  expect(steps.at(-1)!.text).toMatch(/has caught up\. Entries after the snapshot/)
 })
 
 test('the membership scenario gives the true majority, and asks no question, if a voter leaves before the learner is promoted', async () => {

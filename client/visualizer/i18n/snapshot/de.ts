@@ -6,7 +6,7 @@ export const snapshot: typeof english = {
     `Ein Log kann nicht ewig wachsen, also verwerfen Knoten alte Einträge. Und wenn ein anderer sie noch braucht? Lass ${who} abstürzen.`,
   away: (who, index) =>
     `${who} ist weg, das Log dort endet bei Eintrag ${index}. Füge etwas hinzu, bis der Leader sein Log kürzt. Das geschieht hier viel früher als in echten Tabs.`,
-  addButton: 'Dreimal hinzufügen',
+  addButton: 'Mehrere hinzufügen',
   compacted: (leader, index) =>
     `${leader} hat alle Einträge bis ${index} durch einen Snapshot ersetzt: die Liste, wie sie danach war. Füge noch etwas hinzu.`,
   restart: (who, needed, leader, first) =>

@@ -4,7 +4,7 @@ export const snapshot = {
   crash: (who: string) => `A log cannot grow forever, so nodes discard old entries. What if another node still needs them? Crash ${who}.`,
   away: (who: string, index: number) =>
     `${who} is away, and its log ends at entry ${index}. Add items until the leader compacts its log, which happens far sooner here than in real tabs.`,
-  addButton: 'Add three items',
+  addButton: 'Add items',
   compacted: (leader: string, index: number) =>
     `${leader} has replaced all entries up to ${index} with a snapshot: the list as it was after them. Add one more item.`,
   restart: (who: string, needed: number, leader: string, first: number) =>

@@ -6,7 +6,7 @@ export const snapshot: typeof english = {
     `Un registro no puede crecer sin fin, así que los nodos descartan entradas antiguas. ¿Y si otro aún las necesita? Haz caer a ${who}.`,
   away: (who, index) =>
     `${who} no está, y su registro acaba en la entrada ${index}. Añade elementos hasta que el líder compacte su registro: aquí ocurre mucho antes que en pestañas reales.`,
-  addButton: 'Añadir tres elementos',
+  addButton: 'Añadir elementos',
   compacted: (leader, index) =>
     `${leader} sustituyó todas las entradas hasta la ${index} por una instantánea: la lista tal como quedó tras ellas. Añade un elemento más.`,
   restart: (who, needed, leader, first) =>

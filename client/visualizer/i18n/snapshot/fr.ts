@@ -6,7 +6,7 @@ export const snapshot: typeof english = {
     `Un journal ne peut pas grandir sans fin : les nœuds suppriment les anciennes entrées. Et si un autre en a encore besoin ? Faites planter ${who}.`,
   away: (who, index) =>
     `${who} n’est plus là, et son journal s’arrête à l’entrée ${index}. Ajoutez des éléments jusqu’à ce que le leader compacte son journal, bien plus tôt ici que dans de vrais onglets.`,
-  addButton: 'Ajouter trois éléments',
+  addButton: 'Ajouter des éléments',
   compacted: (leader, index) =>
     `${leader} a remplacé toutes les entrées jusqu’à ${index} par un instantané : la liste telle qu’elle était après elles. Ajoutez encore un élément.`,
   restart: (who, needed, leader, first) =>

@@ -6,7 +6,7 @@ export const snapshot: typeof english = {
     `ログは無限には伸ばせないので、ノードは古いエントリを捨てます。他のノードがまだ必要としていたら？ ${who}をクラッシュさせてください。`,
   away: (who, index) =>
     `${who}は不在で、ログはエントリ${index}で終わっています。リーダーがログを圧縮するまで項目を追加してください。ここでは実際のタブよりずっと早く圧縮します。`,
-  addButton: '項目を3つ追加',
+  addButton: '項目をまとめて追加',
   compacted: (leader, index) =>
     `${leader}はエントリ${index}までをスナップショット（その時点のリスト）に置き換えました。項目をもう1つ追加してください。`,
   restart: (who, needed, leader, first) =>
