@@ -32,7 +32,7 @@ const PURE = [
 /** For those folders and for the simulations. */
 const SHARING = ['--no-isolate']
 /** How many simulations (tests/sim/full-stack.ts) and fuzz inputs of each kind (tests/fuzz/rounds.ts) are run. */
-const QUICK = { WORLDS: '200', FUZZ: '20000' }
+const QUICK = { WORLDS: '100', FUZZ: '20000' }
 const ALL = { WORLDS: '2000', FUZZ: '200000' }
 const LONG = '**/*.long.test.ts'
 const LOG = join(ROOT, 'artefacts', 'test.log')

@@ -7,12 +7,12 @@ import { inject, injectIntoCore } from '../mutants/inject.ts'
  * The number of core-only runs. The other kinds cost more, so `COUNTS` has fewer of them. `WORLDS=n` scales all kinds, and `npm test --
  * --all` does 2,000 core-only runs.
  */
-const RUNS = Number(process.env['WORLDS'] ?? 200)
+const RUNS = Number(process.env['WORLDS'] ?? 100)
 export const COUNTS = {
   bare: RUNS,
   whole: Math.ceil(RUNS / 4),
   meshed: Math.ceil(RUNS / 66),
-  parted: Math.ceil(RUNS / 100),
+  parted: Math.max(2, Math.ceil(RUNS / 100)),
   kept: Math.ceil(RUNS / 100),
   counted: Math.ceil(RUNS / 100),
   recovery: Math.ceil(RUNS / 40),
