@@ -42,6 +42,14 @@ export const holdIdleCallbacks = (page: Page): Promise<void> =>
     }
   })
 
+/** Stops `Date.now()` and all timers that have a delay. Unlike `stopTime`, this leaves animation frames running. */
+export const stopTimers = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const [real, now] = [window.setTimeout.bind(window), Date.now()]
+    Date.now = () => now
+    Object.assign(window, { setTimeout: (work: () => void, ms = 0) => (ms > 0 ? 0 : real(work)) })
+  })
+
 export const frame = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))))
 

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { RENDERED_MAX } from '../../client/ui/rows/gradual-rows.svelte.ts'
 import { galleryPages } from './gallery-pages.ts'
-import { frame, openLong, TEST_MS } from './long-gallery.ts'
+import { frame, openLong, stopTimers, TEST_MS } from './long-gallery.ts'
 
 const FULL = 5_000
 /** Virtualized too, for the tests that render every row. */
@@ -277,6 +277,8 @@ async function workWith(count: number): Promise<readonly { reads: number; rows: 
     return work.evaluate(({ read, rows }) => ({ reads: read.size, rows: rows.size }))
   }
   await frame(page)
+  // A pending row gets its progress ring and label from timers, which would be counted for whichever edit is being measured then.
+  await stopTimers(page)
   await row(0).locator('input').focus()
   // The first letter in the add field indexes all texts.
   await measure('n', 'x', 'Backspace', 'ArrowUp', 'ArrowUp')
