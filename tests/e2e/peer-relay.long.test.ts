@@ -20,8 +20,8 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
     expect(await scenario.agree()).toHaveLength(3)
     expect((await follower!.status())!.peers.map(({ tab }) => tab)).toContain(id)
 
-    // Cut the relay peer's link to the leader too, which leaves no path to the leader.
-    await third!.part([leader])
+    // Cutting only the relay peer's direct link would not isolate the leader, because the signaling server then relays (N10).
+    for (const tab of [follower!, third!]) await tab.cut([leader])
     await scenario.until('the leader has no peers left', async () => (await leader.status())!.peers.length === 0)
     for (const tab of [follower!, third!]) await tab.heal()
     await over.waitFor({ state: 'detached' })
