@@ -12,6 +12,7 @@ import { releasedPage } from '../support/released-page.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, until, type RoomTab } from '../support/room-tab.ts'
 import { builtPage, spawnServer } from '../support/site.ts'
+import { storedVoterCounts } from '../support/stored-voters.ts'
 import type { Tab } from '../support/tab.ts'
 
 const released = unpackReleasedPrograms()
@@ -87,6 +88,8 @@ test.each([
   await until('all three are here', async () => (await others[1]!.view()).people.length === 3)
   const counts = []
   for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
+  // A released creator that closes before the others are voters leaves them waiting for it.
+  for (const { name, page } of tabs) await until(`${name} knows three voters`, async () => (await storedVoterCounts(page)).includes(3))
   await creator!.page.close()
   for (const tab of others) counts.push(await tab.do('count'))
   expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])
