@@ -1,7 +1,7 @@
 /** Adding tabs to a cluster: by duplicating a tab, from the share sheet, and beyond the limit of five voters. */
 import { afterAll, expect, test } from 'vitest'
 import type { Flotilla } from '../../client/tab/console.ts'
-import { TestEnvironment } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 
 declare const flotilla: Flotilla
@@ -15,48 +15,44 @@ declare global {
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-test('a duplicated tab becomes a separate node, and both tabs can edit', () =>
-  environment.play(async (scenario) => {
-    const [first] = await scenario.cluster(['A', 'A'], 'Choir')
-    const remembered = (tab: Tab): Promise<string> => tab.page.evaluate(() => JSON.stringify(sessionStorage))
-    const original = await remembered(first!)
-    const opened = first!.context.waitForEvent('page')
-    await first!.page.evaluate(() => void window.open(location.href))
-    const page = await opened
-    // A duplicated tab begins with the session storage of the original.
-    const twin = scenario.adopt(page, 'twin')
-    const tabs = scenario.tabs as readonly Tab[]
-    await scenario.untilJoined(tabs)
-    const [before, after] = [(await first!.status())!, (await twin.status())!]
-    expect(original).toContain(before.id)
-    expect(after.id).not.toBe(before.id)
-    expect((await scenario.statuses(tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual([...after.voters].toSorted())
-    await first!.add('Alto')
-    await twin.add('Bass')
-    expect((await scenario.agree()).toSorted()).toEqual(['Alto', 'Bass'])
-  }))
+/** Duplicates the tab, and asserts that the duplicate becomes a separate node. */
+async function duplicate(scenario: Scenario, first: Tab): Promise<Tab> {
+  const original = await first.page.evaluate(() => JSON.stringify(sessionStorage))
+  const opened = first.context.waitForEvent('page')
+  // A duplicated tab begins with the session storage of the original.
+  await first.page.evaluate(() => void window.open(location.href))
+  const twin = scenario.adopt(await opened, 'twin')
+  await scenario.untilJoined(scenario.tabs)
+  const [before, after] = [(await first.status())!, (await twin.status())!]
+  expect(original).toContain(before.id)
+  expect(after.id).not.toBe(before.id)
+  expect((await scenario.statuses(scenario.tabs)).flatMap(({ hosted }) => hosted).toSorted()).toEqual([...after.voters].toSorted())
+  return twin
+}
 
-test('"Open another tab" on the share sheet joins the cluster, and "Copy link" copies the share link', () =>
-  environment.play(async (scenario) => {
-    const first = await scenario.createList('A', 'A1', 'Book club')
-    await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scenario.url).origin })
-    await first.page.getByRole('button', { name: 'Share' }).click()
-    const sheet = first.page.getByRole('dialog', { name: 'Share "Book club"' })
-    await sheet.getByRole('button', { name: 'Copy link' }).click()
-    await sheet.getByText('Copied').waitFor()
-    expect(new URL(await first.page.evaluate(() => navigator.clipboard.readText())).hash).toBe(new URL(first.link).hash)
-    const opened = first.context.waitForEvent('page')
-    await sheet.getByRole('link', { name: 'Open another tab' }).click()
-    const second = scenario.adopt(await opened, 'A2')
-    await scenario.untilJoined([first, second])
-    await second.add('Middlemarch')
-    expect(await scenario.agree()).toEqual(['Middlemarch'])
-  }))
+/** Opens another tab from the share sheet, and asserts that "Copy link" copies the share link. */
+async function openFromShareSheet(scenario: Scenario, first: Tab): Promise<Tab> {
+  await first.context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: new URL(scenario.url).origin })
+  await first.page.getByRole('button', { name: 'Share' }).click()
+  const sheet = first.page.getByRole('dialog', { name: 'Share "Regatta"' })
+  await sheet.getByRole('button', { name: 'Copy link' }).click()
+  await sheet.getByText('Copied').waitFor()
+  expect(new URL(await first.page.evaluate(() => navigator.clipboard.readText())).hash).toBe(new URL(first.link).hash)
+  const opened = first.context.waitForEvent('page')
+  await sheet.getByRole('link', { name: 'Open another tab' }).click()
+  const second = scenario.adopt(await opened, 'A2')
+  await scenario.untilJoined([first, second])
+  await first.page.keyboard.press('Escape')
+  return second
+}
 
-test('the fourth and fifth tab join as learners and become voters, while the sixth stays a learner', () =>
+test('tabs that are opened from the share sheet, duplicated or opened by link become voters, and the sixth stays a learner', () =>
   environment.play(async (scenario) => {
-    const tabs = [...(await scenario.cluster(['A', 'A', 'A'], 'Regatta'))]
-    await tabs[0]!.addAll(Array.from({ length: 30 }, (_, i) => `Boat ${i + 1}`))
+    const first = await scenario.createList('A', 'A1', 'Regatta')
+    const tabs = [first, await openFromShareSheet(scenario, first), await duplicate(scenario, first)]
+    for (const tab of tabs) await tab.add(`Boat of ${tab.name}`)
+    expect((await scenario.agree()).toSorted()).toEqual(['Boat of A1', 'Boat of A2', 'Boat of twin'])
+
     // Collect learners from every step, because a fast learner is promoted between two polls of the page.
     const learners = new Set<string>()
     await tabs[0]!.page.exposeFunction('learns', (id: string) => learners.add(id))
@@ -85,7 +81,7 @@ test('the fourth and fifth tab join as learners and become voters, while the six
       return status !== null && status.id !== null && status.learners.includes(status.id) && status.voters.length === 5
     })
     await sixth.add('Boat of the sixth')
-    expect(await scenario.agree()).toHaveLength(31)
+    expect(await scenario.agree()).toHaveLength(4)
     expect((await sixth.status())!.voters).toHaveLength(5)
     await sixth.page.getByRole('button', { name: 'Cluster: 6 tabs, all connected' }).click()
     const panel = sixth.page.getByRole('complementary', { name: 'Cluster' })

@@ -1,6 +1,6 @@
 /** Locks between real tabs that are closed, crashed and reloaded. Runs the same scenarios that tests/contract runs in memory. */
-import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { Browser } from 'puppeteer-core'
+import { afterAll, beforeAll, describe, test } from 'vitest'
 import { locksScenarios, type LocksDocument, type LocksEnvironment } from '../contract/locks.ts'
 import { unused } from '../contract/environments.ts'
 import type { BarePage } from '../support/bare-page.ts'
@@ -31,6 +31,38 @@ function remote(page: EvaluatingPage): LocksDocument {
   }
 }
 
+interface LocksTab {
+  readonly document: LocksDocument
+  close(): Promise<void>
+  crash(): Promise<void>
+  reload(): Promise<void>
+}
+
+/** Returns a function that makes one scenario's environment. Every scenario uses new lock names, so it reuses the tabs that are still open. */
+function reusingTabs(openTab: () => Promise<LocksTab>): () => LocksEnvironment {
+  const tabs = new Map<LocksDocument, LocksTab>()
+  const remove = (document: LocksDocument): LocksTab => {
+    const tab = tabs.get(document)!
+    tabs.delete(document)
+    return tab
+  }
+  return () => {
+    const spare = [...tabs.keys()]
+    return {
+      async open() {
+        if (spare.length > 0) return spare.pop()!
+        const tab = await openTab()
+        tabs.set(tab.document, tab)
+        return tab.document
+      },
+      name: unused,
+      close: (document) => remove(document).close(),
+      crash: (document) => remove(document).crash(),
+      reload: (document) => tabs.get(document)!.reload(),
+    }
+  }
+}
+
 describe('Chromium: Locks between tabs', () => {
   let machine: Machine
   beforeAll(async () => {
@@ -38,69 +70,37 @@ describe('Chromium: Locks between tabs', () => {
   })
   afterAll(() => machine.discard())
 
-  function tabs(): { readonly environment: LocksEnvironment; readonly closeAll: () => Promise<void> } {
-    const pages = new Map<LocksDocument, Page>()
-    const pageOf = (document: LocksDocument): Page => pages.get(document)!
-    const open = async (): Promise<LocksDocument> => {
-      const page = await openContractPage(machine.context, bare.url)
-      const document = remote(page)
-      pages.set(document, page)
-      return document
-    }
-    const crash = async (document: LocksDocument): Promise<void> => {
-      const crashed = pageOf(document).waitForEvent('crash')
+  const environment = reusingTabs(async () => {
+    const page = await openContractPage(machine.context, bare.url)
+    const crash = async (): Promise<void> => {
+      const crashed = page.waitForEvent('crash')
       // The navigation never completes, because it crashes the tab.
-      pageOf(document)
-        .goto('chrome://crash')
-        .catch(() => {})
+      page.goto('chrome://crash').catch(() => {})
       await crashed
     }
-    const environment = {
-      open,
-      name: unused,
-      close: (document: LocksDocument) => pageOf(document).close(),
-      crash,
-      reload: (document: LocksDocument) => reloadContractPage(pageOf(document)),
-    }
-    return { environment, closeAll: async () => void (await Promise.all([...pages.values()].map((page) => page.close()))) }
-  }
-
-  test.each(locksScenarios)('$title', async ({ play }) => {
-    const { environment, closeAll } = tabs()
-    try {
-      await play(environment)
-    } finally {
-      await closeAll()
-    }
+    return { document: remote(page), close: () => page.close(), crash, reload: () => reloadContractPage(page) }
   })
+
+  test.each(locksScenarios)('$title', ({ play }) => play(environment()))
 })
 
 describe.skipIf(findFirefox() === null)('Firefox: Locks between tabs', () => {
-  test('Locks pass their contract tests between Firefox tabs', async () => {
-    const firefox = await startFirefox()
-    try {
-      const failures: string[] = []
-      for (const { title, play } of locksScenarios) {
-        const pages = new Map<LocksDocument, Awaited<ReturnType<typeof firefox.newPage>>>()
-        const open = async (): Promise<LocksDocument> => {
-          const page = await firefox.newPage()
-          await page.goto(bare.url)
-          await page.waitForFunction(() => 'contract' in window)
-          const document = remote(page as EvaluatingPage)
-          pages.set(document, page)
-          return document
-        }
-        const close = async (document: LocksDocument): Promise<void> => pages.get(document)!.close()
-        const reload = async (document: LocksDocument): Promise<void> => void (await pages.get(document)!.reload())
-        // Firefox offers no way to crash a single tab, so `crash` closes it.
-        await play({ open, name: unused, close, crash: close, reload }).catch((error: unknown) => {
-          failures.push(`${title}: ${String(error)}`)
-        })
-        for (const page of pages.values()) if (!page.isClosed()) await page.close()
-      }
-      expect(failures).toEqual([])
-    } finally {
-      await firefox.close()
-    }
+  let firefox: Browser
+  beforeAll(async () => {
+    firefox = await startFirefox()
+  }, 120_000)
+  afterAll(() => firefox.close())
+
+  const environment = reusingTabs(async () => {
+    const page = await firefox.newPage()
+    // A background tab gets no animation frames, so poll with a timer.
+    const ready = async (): Promise<void> => void (await page.waitForFunction(() => 'contract' in window, { polling: 50 }))
+    await page.goto(bare.url)
+    await ready()
+    // Firefox offers no way to crash a single tab, so `crash` closes it.
+    const close = (): Promise<void> => page.close()
+    return { document: remote(page as EvaluatingPage), close, crash: close, reload: () => page.reload().then(ready) }
   })
+
+  test.each(locksScenarios)('$title', ({ play }) => play(environment()))
 })
