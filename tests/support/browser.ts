@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Browser, type BrowserContext } from 'playwright-core'
 import type { Browser as FirefoxBrowser } from 'puppeteer-core'
+import { findProgram } from './programs.ts'
 
 export const CHROMIUM_ARGS = [
   '--no-sandbox',
@@ -21,23 +22,18 @@ export const CHROMIUM_ARGS = [
 
 /** CHROMIUM_PATH, or the system's Chromium, or the one that Playwright downloaded. Null if there is none. */
 export function findChromium(): string | null {
-  return firstExisting([
-    process.env['CHROMIUM_PATH'],
-    '/usr/bin/chromium',
-    '/usr/bin/chromium-browser',
-    '/usr/bin/google-chrome',
-    chromium.executablePath(),
-  ])
+  const installed = ['chromium', 'chromium-browser', 'google-chrome'].map(findProgram)
+  return findBrowser('CHROMIUM_PATH', [...installed, chromium.executablePath()])
 }
 
 /** The path of a headless Chromium: CHROMIUM_SHELL_PATH, the system's headless shell, or else any Chromium. */
 function findShell(): string | null {
-  return firstExisting([process.env['CHROMIUM_SHELL_PATH'], '/usr/bin/chromium-headless-shell']) ?? findChromium()
+  return findBrowser('CHROMIUM_SHELL_PATH', [findProgram('chromium-headless-shell')]) ?? findChromium()
 }
 
 /** FIREFOX_PATH or the system's Firefox. Null if there is none. */
 export function findFirefox(): string | null {
-  return firstExisting([process.env['FIREFOX_PATH'], '/usr/bin/firefox-esr', '/usr/bin/firefox'])
+  return findBrowser('FIREFOX_PATH', ['firefox-esr', 'firefox'].map(findProgram))
 }
 
 export interface Machine {
@@ -61,6 +57,8 @@ export interface ChromiumOptions {
   readonly storesPage?: boolean
   /** A touch screen of a phone's size. */
   readonly isPhone?: boolean
+  /** Play animations. By default pages prefer reduced motion, because drawing frames without a GPU is expensive. */
+  readonly isAnimated?: boolean
 }
 
 /** Starts a Chromium with a profile on disk, as durability tests need. */
@@ -71,6 +69,7 @@ export async function startChromium(options: ChromiumOptions = {}): Promise<Mach
   const context = await chromium.launchPersistentContext(profile, {
     executablePath,
     headless: true,
+    reducedMotion: options.isAnimated === true ? 'no-preference' : 'reduce',
     serviceWorkers: options.storesPage === true ? 'allow' : 'block',
     args: [...CHROMIUM_ARGS, ...(options.args ?? [])],
     ...(options.isPhone === true && { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }),
@@ -105,6 +104,8 @@ export async function startFirefox(preferences: Readonly<Record<string, boolean>
   return launch({ browser: 'firefox', executablePath, headless: true, extraPrefsFirefox: preferences })
 }
 
-function firstExisting(paths: readonly (string | undefined)[]): string | null {
-  return paths.find((path) => path !== undefined && path !== '' && existsSync(path)) ?? null
+/** A variable that is set decides alone: `npm test` sets it to the empty string if it found no such browser. */
+function findBrowser(variable: string, installed: readonly (string | null)[]): string | null {
+  const given = process.env[variable]
+  return (given === undefined ? installed : [given]).find((path) => path !== null && existsSync(path)) ?? null
 }

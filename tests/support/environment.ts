@@ -17,7 +17,8 @@ import type { ShownItem, WatchedTab } from './watched-tab.ts'
 
 /** Long enough for a busy machine. */
 const DEADLINE_MS = 60_000
-const POLL_MS = 200
+/** Polling backs off, so that a condition that holds soon costs little time, and a long wait little CPU. */
+const POLL_MS = { first: 25, max: 200 }
 // A scenario's own deadlines should expire first, because their errors say what was awaited.
 vi.setConfig({ testTimeout: 4 * DEADLINE_MS })
 const SCREENSHOTS = join(import.meta.dirname, '../../artefacts/failures')
@@ -146,15 +147,30 @@ export class Scenario {
     return tabs
   }
 
-  /** Waits until each tab hosts a member, all know the same leader, and the right tabs vote (A14). */
+  /** Waits until these tabs are the only members, all know the same leader, and the right tabs vote in a committed configuration (A14). */
   async untilJoined(tabs: readonly WatchedTab[]): Promise<void> {
-    const machines = new Set(tabs.map(({ machine }) => machine)).size
-    const voterCount = machines === 1 ? Math.min(tabs.length, LIMITS.votersMax) : machines
-    await this.until(`${voterCount} voters of ${tabs.length} tabs with a leader`, async () => {
+    const voters = expectedVoters(tabs)
+    // Edits may be in flight, so this waits only for the log as it was when the configuration was complete.
+    let joinedAt: number | null = null
+    await this.until(`${voters} voters of ${tabs.length} tabs with a leader`, async () => {
       const all = await this.statuses(tabs)
-      const leaders = new Set(all.map(({ leader }) => leader))
       const areMembers = all.every(({ id, members }) => members.some(({ node }) => node === id) && members.length === tabs.length)
-      return leaders.size === 1 && !leaders.has(null) && areMembers && all.every(({ voters }) => voters.length === voterCount)
+      const isComplete = areMembers && haveLeaderAndVoters(all, voters)
+      const index = isComplete ? (joinedAt ?? Math.max(...all.map(({ lastIndex }) => lastIndex))) : null
+      joinedAt = index
+      return index !== null && all.every(({ commitIndex }) => commitIndex >= index)
+    })
+  }
+
+  /**
+   * Waits until all tabs know one leader and this many voters, have applied the same whole log, and have nothing pending. Call it before
+   * closing, killing or cutting off a tab, unless the test is about work in flight.
+   */
+  async settled(tabs: readonly WatchedTab[], { voters = expectedVoters(tabs) }: { readonly voters?: number } = {}): Promise<void> {
+    await this.until(`${tabs.length} tabs have settled with ${voters} voters`, async () => {
+      const all = await this.statuses(tabs)
+      const end = Math.max(...all.map(({ lastIndex }) => lastIndex))
+      return haveLeaderAndVoters(all, voters) && all.every(({ lastApplied, pending }) => lastApplied === end && pending === 0)
     })
   }
 
@@ -179,14 +195,14 @@ export class Scenario {
   async until(what: string, holds: () => Promise<boolean>, deadline = DEADLINE_MS): Promise<void> {
     const end = performance.now() + deadline
     let lastError = ''
-    while (performance.now() < end) {
+    for (let pause = POLL_MS.first; performance.now() < end; pause = Math.min(2 * pause, POLL_MS.max)) {
       try {
         if (await holds()) return
         lastError = ''
       } catch (error) {
         lastError = `\nthe check threw: ${String(error)}` // Checks throw while a page is loading.
       }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS))
+      await new Promise((resolve) => setTimeout(resolve, pause))
     }
     throw new Error(`Not within ${deadline / 1_000} s: ${what}${lastError}`)
   }
@@ -233,6 +249,17 @@ export class Scenario {
     const reports = await Promise.all(this.#tabs.map((tab) => tab.describe(`${join(this.#screenshots, tab.name)}.png`)))
     return reports.join('\n')
   }
+}
+
+/** Each browser has one vote, but the tabs of a sole browser all vote (A14). */
+function expectedVoters(tabs: readonly WatchedTab[]): number {
+  const machines = new Set(tabs.map(({ machine }) => machine)).size
+  return machines === 1 ? Math.min(tabs.length, LIMITS.votersMax) : machines
+}
+
+function haveLeaderAndVoters(all: readonly Status[], voterCount: number): boolean {
+  const leaders = new Set(all.map(({ leader }) => leader))
+  return leaders.size === 1 && !leaders.has(null) && all.every(({ voters }) => voters.length === voterCount)
 }
 
 /** The items, if no tab has pending edits and all tabs have the same items. Otherwise null. */

@@ -6,6 +6,7 @@ import { attachSignaling, type AttachedSignaling } from '../../server/attach.ts'
 import { startChromium, type Machine } from './browser.ts'
 import { killMachine } from './kill.ts'
 import { builtPage } from './site.ts'
+import { storedVoterCounts } from './stored-voters.ts'
 
 /** The test app's `openRoom` options, as source text. Tests derive variants by string replacement. */
 export const SEATS = `{
@@ -126,6 +127,14 @@ export class RoomEnvironment {
     window.openRoom = openRoom
     window.opened = openRoom(${app}).then((room) => (window.room = room))
   </script>`
+  }
+}
+
+/** Waits until every tab's browser has stored a configuration with this many voters, and no tab waits for anybody. */
+export async function settled(tabs: readonly RoomTab[], { voters }: { readonly voters: number }): Promise<void> {
+  for (const tab of tabs) {
+    await until(`${tab.name} knows ${voters} voters`, async () => (await storedVoterCounts(tab.page)).includes(voters))
+    await until(`${tab.name} waits for nobody`, async () => (await tab.view()).waiting === null)
   }
 }
 
