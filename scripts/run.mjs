@@ -1,6 +1,6 @@
 // Runs child programs. Each has its own process group, so that none is left over when this process is stopped or a time limit is reached.
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -33,7 +33,7 @@ export function run([command, ...args], { env = {}, capture = false, onOutput, p
     shell,
   })
   watch(child)
-  if (patient && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL)
+  if (patient && child.pid !== undefined) lowerPriority(child.pid)
   const chunks = []
   for (const stream of [child.stdout, child.stderr]) {
     stream?.on('data', (chunk) => {
@@ -68,6 +68,17 @@ export async function inParallel(jobs, width) {
   }
   await Promise.all(Array.from({ length: width }, worker))
   return results
+}
+
+function lowerPriority(pid) {
+  const nice = constants.priority.PRIORITY_BELOW_NORMAL
+  setPriority(pid, nice)
+  try {
+    // Linux shares the CPU between sessions first, and a detached child has its own session. See "autogroup" in sched(7).
+    writeFileSync(`/proc/${pid}/autogroup`, String(nice))
+  } catch {
+    // This system has no autogroups.
+  }
 }
 
 function end(child) {
