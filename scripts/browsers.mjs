@@ -31,13 +31,13 @@ const FIREFOX = {
 
 /** Optional programs, which the tests that need them detect. WebKit needs a display. */
 const OTHERS = [
-  { debian: 'webkit2gtk-driver', program: '/usr/bin/WebKitWebDriver' },
-  { debian: 'xvfb', program: '/usr/bin/Xvfb' },
-  { debian: 'redis-server', program: '/usr/bin/redis-server' },
+  { debian: 'webkit2gtk-driver', names: ['WebKitWebDriver'] },
+  { debian: 'xvfb', names: ['Xvfb'] },
+  { debian: 'redis-server', names: ['redis-server'] },
 ]
 
 export const HOW_TO_GET_CHROMIUM = [
-  'There is no Chromium to test with, and none could be fetched. One of these helps:',
+  'There is no Chromium, so every test that needs it failed. One of these helps:',
   '  Debian, as root:  apt-get install chromium firefox-esr',
   '  elsewhere:        npx playwright-core install chromium',
   '  one you have:     CHROMIUM_PATH=/path/to/chromium npm test',
@@ -51,7 +51,7 @@ export async function findBrowsers({ fetch }) {
   const wanted = isGiven(CHROMIUM) ? [CHROMIUM, FIREFOX] : [CHROMIUM, SHELL, FIREFOX]
   const missing = [
     ...wanted.filter((browser) => !isGiven(browser) && find(browser) === null),
-    ...OTHERS.filter(({ program }) => !isProgram(program)),
+    ...OTHERS.filter(({ names }) => findOnPath(names) === null),
   ]
   if (fetch && missing.length > 0 && isDebianAsRoot()) await aptInstall(missing)
   let chromium = find(CHROMIUM) ?? (await playwrightsOwn())
@@ -71,9 +71,13 @@ function find({ variable, names, places }) {
     console.error(`${variable} names ${given}, which is not a program.`)
     return null
   }
+  return findOnPath(names) ?? places.find(isProgram) ?? null
+}
+
+function findOnPath(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '')
-  const candidates = [...names.flatMap((name) => folders.map((folder) => join(folder, name))), ...places]
-  return candidates.find(isProgram) ?? null
+  const ending = process.platform === 'win32' ? '.exe' : ''
+  return names.flatMap((name) => folders.map((folder) => join(folder, name + ending))).find(isProgram) ?? null
 }
 
 const isGiven = ({ variable }) => (process.env[variable] ?? '') !== ''

@@ -1,6 +1,6 @@
 // `npm run explore`: the bounded model checker, which visits every state of small models.
 //
-//   npm run explore                                 all of them, as far as `npm test` goes
+//   npm run explore                                 all of them, to their default bounds
 //   npm run explore -- leaving                      those whose name contains this
 //   npm run explore -- leaving --states 2000000     farther (a million states take about 2 GB and two minutes)
 //   npm run explore -- --rules                      disables each rule in turn, and prints the shortest counterexample

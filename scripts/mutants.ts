@@ -1,14 +1,15 @@
 // `npm run mutants`: injects every mutant of tests/mutants, and reports the first test that kills it and how many simulations that takes.
 // Writes tests/mutants/kills.jsonl, and renders it as artefacts/kills.md.
 //
-//   npm run mutants                       all mutants, 20 seeds each (an hour and a half on one core)
+//   npm run mutants                       the checkers' self-tests, then all mutants with 20 seeds each (an hour and a half)
 //   npm run mutants -- vote               those whose name contains this; the rest of the table stays
 //   npm run mutants -- --seeds 200        more simulations each
 //   npm run mutants -- --new              those that are not in the table yet
 //   npm run mutants -- --on               continues unfinished searches after their last seed
 //   npm run mutants -- --only tests       tests only; `--only swarm` full-stack and `--only bare` core-only simulations
+//   npm run mutants -- --only checkers    only the self-tests of the simulations, the specification and the model checker
 //   npm run mutants -- --only table       rewrites the tables and injects nothing
-import { fork } from 'node:child_process'
+import { fork, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -108,6 +109,9 @@ async function main(): Promise<void> {
     },
     allowPositionals: true,
   })
+  const isEverything = values.only === undefined && positionals.length === 0 && !values.new && !values.on
+  if ((isEverything || values.only === 'checkers') && !selfTestsPass()) process.exitCode = 1
+  if (values.only === 'checkers') return
   const stale = MUTANTS.flatMap((mutant) => stalePatches(mutant).map((why) => `DOES NOT FIT: ${mutant.name}: ${why}`))
   for (const line of stale) console.log(line)
   if (stale.length > 0) process.exitCode = 1
@@ -142,6 +146,12 @@ async function main(): Promise<void> {
   console.log(`${late.length} of ${kills.size} mutants are killed only by npm test -- --all.`)
   for (const { name } of killed) console.log(`LISTED AS A SURVIVOR, BUT KILLED: ${name}`)
   if (missed.length + killed.length > 0) process.exitCode = 1
+}
+
+/** Runs the files `*.self.test.ts`, which check that each checker finds injected bugs. */
+function selfTestsPass(): boolean {
+  const runner = fileURLToPath(new URL('test.mjs', import.meta.url))
+  return spawnSync(process.execPath, [runner, '.self.test.ts'], { stdio: 'inherit' }).status === 0
 }
 
 async function test(runner: MutantProcess, mutant: Mutant): Promise<CaughtByTest | null> {

@@ -1,4 +1,4 @@
-// A Vitest reporter. It writes each project's counts, and the failures, to the file that FLOTILLA_TALLY names.
+// A Vitest reporter. It writes each project's counts, the failures and each file's duration to the file that FLOTILLA_TALLY names.
 import { writeFileSync } from 'node:fs'
 
 const DETAILS_MAX = 2_000
@@ -24,8 +24,14 @@ export default class Tally {
       for (const { name, errors } of errorsOutsideTests(module)) fail(name, errors)
     }
     const unhandled = unhandledErrors.map((error) => `an error outside any test\n${describeErrors([error])}`)
-    writeFileSync(process.env.FLOTILLA_TALLY, JSON.stringify({ projects, failures, unhandled }))
+    writeFileSync(process.env.FLOTILLA_TALLY, JSON.stringify({ projects, failures, unhandled, durations: modules.map(durationOf) }))
   }
+}
+
+/** Includes loading the file and running its hooks. */
+function durationOf(module) {
+  const { collectDuration, duration } = module.diagnostic()
+  return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1_000 }
 }
 
 /** Each error's message, its diff, and the innermost place in this repository. */

@@ -1,9 +1,11 @@
 // `npm test`: installs what it needs, runs the checks and the quick tests, and ends with one line that counts them. It prints one line for
-// each stage, and every failure. Vitest's own output goes to artefacts/test.log.
+// each stage, and every failure. Vitest's own output and each file's duration go to artefacts/test.log.
 //
-//   npm test -- --all                 also the files *.long.test.ts, and more simulations and fuzz inputs
+//   npm test -- --all                 also the files *.long.test.ts, and more simulations and fuzz inputs; prints the slowest files
+//   npm test -- --search              the long searches: many seeds and fuzz inputs, and the files *.search.test.ts
 //   npm test -- --only unit,sim       some stages: checks, unit, contract, sim, e2e
-//   npm test -- --only unit raft/     only test files whose path contains this, long ones included
+//   npm test -- raft/                 only test files whose path contains this, long ones included
+//   npm test -- --repeat 10 FILE      those files ten times; any failure fails the run
 //   npm test -- --bail                stops after the first stage that fails
 //   npm test -- --verbose             prints Vitest's output, too
 import './node-version.mjs'
@@ -14,6 +16,7 @@ import util from 'node:util'
 import { HOW_TO_GET_CHROMIUM, findBrowsers } from './browsers.mjs'
 import { build } from './build.mjs'
 import { check } from './check.mjs'
+import { allDurations, slowestFiles } from './durations.mjs'
 import { install } from './install.mjs'
 import { ROOT, run, tool } from './run.mjs'
 
@@ -31,10 +34,16 @@ const PURE = [
 ]
 /** For those folders and for the simulations. */
 const SHARING = ['--no-isolate']
-/** How many simulations (tests/sim/full-stack.ts) and fuzz inputs of each kind (tests/fuzz/rounds.ts) are run. */
-const QUICK = { WORLDS: '100', FUZZ: '20000' }
-const ALL = { WORLDS: '2000', FUZZ: '200000' }
+/** The numbers of core-only simulations (tests/sim/full-stack.ts) and of fuzz inputs of each kind (tests/fuzz/rounds.ts), by depth. */
+const WORLDS = JSON.parse(readFileSync(join(ROOT, 'tests/sim/seed-counts.json'), 'utf8'))
+const FUZZ = { quick: 10_000, all: 40_000, search: 200_000 }
 const LONG = '**/*.long.test.ts'
+const SEARCH = '**/*.search.test.ts'
+/** The checkers' self-tests, which `npm run mutants` runs. */
+const SELF_TEST = '**/*.self.test.ts'
+const LEFT_OUT = { quick: [LONG, SEARCH, SELF_TEST], all: [SEARCH, SELF_TEST], search: [SELF_TEST] }
+/** The files of `--search`, unless others are chosen. */
+const SEARCHED = ['tests/sim/', 'tests/fuzz/', '.search.test.ts']
 const LOG = join(ROOT, 'artefacts', 'test.log')
 
 const NOTHING = { passed: 0, failed: 0, skipped: 0 }
@@ -46,14 +55,19 @@ const startedAt = performance.now()
 const notes = []
 /** Printed together at the end. */
 const failures = []
+const durations = []
 mkdirSync(dirname(LOG), { recursive: true })
 writeFileSync(LOG, '')
 const total = await runAll()
-for (const failure of failures) console.log(`\nFAILED: ${failure}`)
+appendFileSync(LOG, `\n${allDurations(durations)}\n`)
+if (cli.depth !== 'quick' && durations.length > 0) console.log(`\n${slowestFiles(durations)}`)
+// Every test that needs a browser fails without one. The note says so once, so that other failures stay visible.
+for (const failure of failures) if (!failure.includes('\nNo Chromium')) console.log(`\nFAILED: ${failure}`)
 if (failures.length > 0) console.log(`\nThe full output is in ${LOG}.`)
 for (const note of notes) console.log(`\n${note}`)
 const minutes = (performance.now() - startedAt) / 60_000
-const which = cli.files.length > 0 ? 'the chosen files' : cli.all ? 'everything' : 'the quick tests; `npm test -- --all` runs everything'
+const scopes = { quick: 'the quick tests; `npm test -- --all` runs the long ones too', all: 'all tests', search: 'the long searches' }
+const which = cli.isChosen ? 'the chosen files' : scopes[cli.depth]
 console.log(`\n${minutes.toFixed(1)} minutes for ${which}`)
 console.log(`\n${closingLine(total)}`)
 process.exitCode = total.failed > 0 || total.passed === 0 ? 1 : 0
@@ -65,13 +79,14 @@ async function runAll() {
     CHROMIUM_PATH: browsers.chromium ?? '',
     CHROMIUM_SHELL_PATH: browsers.shell ?? '',
     FIREFOX_PATH: browsers.firefox ?? '',
-    ...(cli.all ? ALL : QUICK),
-    ...variablesSet(Object.keys(ALL)),
+    WORLDS: process.env.WORLDS ?? String(WORLDS[cli.depth]),
+    FUZZ: process.env.FUZZ ?? String(FUZZ[cli.depth]),
   }
   if (cli.stages.has('e2e')) noteMissing(browsers)
+  else if (browsers.chromium === null) notes.push(HOW_TO_GET_CHROMIUM)
 
   let sum = NOTHING
-  for (const { name, stage } of plan(browsers, env)) {
+  for (const { name, stage } of repeated(plan(browsers, env))) {
     const startedAt = performance.now()
     console.log(`${name} ...`)
     const counts = await stage()
@@ -129,6 +144,7 @@ function plan(browsers, env) {
   }
   const endToEndAndSim = async () => {
     const sim = simBeside()
+    simulated = null
     return add(await endToEnd(), await sim)
   }
   return [
@@ -141,6 +157,13 @@ function plan(browsers, env) {
     { name: 'e2e', wanted: stages.has('e2e') && !stages.has('sim'), stage: endToEnd },
     { name: 'e2e, and sim beside it', wanted: stages.has('e2e') && stages.has('sim'), stage: endToEndAndSim },
   ].filter(({ wanted }) => wanted)
+}
+
+/** The stages of `--repeat` further times. The checks and the page's build need no repetition. */
+function repeated(stages) {
+  const again = stages.filter(({ name }) => name !== 'checks' && name !== 'page')
+  const rounds = Array.from({ length: cli.repeat - 1 }, (_, k) => again.map((one) => ({ ...one, name: `${one.name}, run ${k + 2}` })))
+  return [...stages, ...rounds.flat()]
 }
 
 /** Leaves out files that mock a module, because the mock would leak into the files that share it. */
@@ -162,7 +185,7 @@ async function vitest(projects, more, env, { mayBeEmpty = false, ...options } = 
   const folder = mkdtempSync(join(tmpdir(), 'flotilla-'))
   const file = join(folder, 'tally.json')
   const args = ['run', ...projects.flatMap((name) => ['--project', name]), '--allowOnly=false', '--reporter=default']
-  if (!cli.all) args.push(`--exclude=${LONG}`)
+  if (!cli.isChosen) args.push(...excluding(LEFT_OUT[cli.depth]))
   const command = tool('vitest', [...args, `--reporter=${join(ROOT, 'scripts', 'tally.mjs')}`, ...more])
   const onOutput = (chunk) => {
     appendFileSync(LOG, chunk)
@@ -173,6 +196,7 @@ async function vitest(projects, more, env, { mayBeEmpty = false, ...options } = 
   const tally = readTally(file)
   rmSync(folder, { recursive: true })
   failures.push(...(tally?.failures ?? []))
+  durations.push(...(tally?.durations ?? []))
 
   let sum = NOTHING
   const fail = (why) => {
@@ -199,10 +223,6 @@ async function buildGallery() {
   return folder
 }
 
-function variablesSet(names) {
-  return Object.fromEntries(names.flatMap((name) => (process.env[name] === undefined ? [] : [[name, process.env[name]]])))
-}
-
 function readTally(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8'))
@@ -226,13 +246,37 @@ function add(a, b) {
 
 function readOptions() {
   const flag = { type: 'boolean', default: false }
-  const options = { only: { type: 'string', multiple: true }, bail: flag, all: flag, verbose: flag }
-  const { values, positionals } = util.parseArgs({ options, allowPositionals: true })
-  const stages = new Set(values.only?.flatMap((names) => names.split(',')) ?? STAGES)
-  const unknown = [...stages].filter((name) => !STAGES.includes(name))
-  if (unknown.length > 0) {
-    console.error(`There is no stage ${unknown.join(', ')}. Stages: ${STAGES.join(', ')}.`)
-    process.exit(2)
+  const options = {
+    only: { type: 'string', multiple: true },
+    repeat: { type: 'string' },
+    bail: flag,
+    all: flag,
+    search: flag,
+    verbose: flag,
   }
-  return { stages, files: positionals, bail: values.bail, verbose: values.verbose, all: values.all || positionals.length > 0 }
+  const { values, positionals } = util.parseArgs({ options, allowPositionals: true })
+  const isChosen = positionals.length > 0
+  const files = isChosen ? positionals.map((part) => part.replaceAll('\\', '/').replace(/^\.\//, '')) : values.search ? SEARCHED : []
+  const stages = new Set(values.only?.flatMap((names) => names.split(',')) ?? (files.length > 0 ? stagesOf(files) : STAGES))
+  const unknown = [...stages].filter((name) => !STAGES.includes(name))
+  if (unknown.length > 0) refuse(`There is no stage ${unknown.join(', ')}. Stages: ${STAGES.join(', ')}.`)
+  if (stages.size === 0) refuse(`No test file of \`npm test\` has ${files.join(' or ')} in its path.`)
+  const repeat = Number(values.repeat ?? 1)
+  if (!Number.isInteger(repeat) || repeat < 1) refuse('--repeat needs a whole number of at least 1.')
+  if (repeat > 1 && !isChosen) refuse('--repeat needs a file: npm test -- --repeat 10 tests/e2e/cluster-failover.test.ts')
+  const depth = values.search ? 'search' : values.all || isChosen ? 'all' : 'quick'
+  return { stages, files, isChosen, depth, repeat, bail: values.bail, verbose: values.verbose }
+}
+
+/** The stages that have a test file whose path contains one of these parts. Mirrors the projects of vite.config.ts. */
+function stagesOf(parts) {
+  const stageOfFolder = { sim: 'sim', spec: 'sim', explore: 'sim', e2e: 'e2e' }
+  const files = testFiles('.').filter((file) => parts.some((part) => file.includes(part)))
+  const folders = files.map((file) => file.split('/')[1]).filter((folder) => folder !== 'machines' && folder !== 'soak')
+  return folders.map((folder) => stageOfFolder[folder] ?? 'unit')
+}
+
+function refuse(why) {
+  console.error(why)
+  process.exit(2)
 }

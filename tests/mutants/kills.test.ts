@@ -1,4 +1,6 @@
 /** The stored results match the list of mutants, and every survivor has a reason. */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isCaught, isCaughtSoon, pageOf, readKills } from './kills.ts'
 import { MUTANTS } from './list.ts'
@@ -25,8 +27,13 @@ test('exactly the surviving mutants have a stated reason', () => {
   expect(survivors.toSorted()).toEqual(Object.keys(SURVIVORS).toSorted())
 })
 
-test('`npm test` kills every mutant that `npm test -- --all` kills', () => {
+test('the test or seed that killed each mutant in the last `npm run mutants` is part of `npm test`', () => {
   expect([...kills.values()].filter((kill) => isCaught(kill) && !isCaughtSoon(kill)).map(({ name }) => name)).toEqual([])
+})
+
+test('every test file that killed a mutant still exists', () => {
+  const files = new Set([...kills.values()].flatMap(({ test: killer }) => (killer === null || killer.file === '' ? [] : [killer.file])))
+  expect([...files].filter((file) => !existsSync(join(import.meta.dirname, '../..', file)))).toEqual([])
 })
 
 test('the rendered table has a row for every mutant', () => {

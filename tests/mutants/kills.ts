@@ -1,6 +1,7 @@
 /** The result for each mutant, as it is stored and as `kills.md` shows it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { QUICK_COUNTS } from '../sim/seed-counts.ts'
 import { SUBJECTS } from './list.ts'
 import type { Mutant } from './mutant.ts'
 import type { SeedSearch } from './simulations.ts'
@@ -30,13 +31,10 @@ export function isCaught({ test, swarm, bare }: Kill): boolean {
   return test !== null || isFound(swarm) || isFound(bare)
 }
 
-/** The number of full-stack and core-only simulations that `npm test` runs (tests/sim/full-stack.ts). */
-const QUICK = { whole: 50, bare: 200 }
-
-/** False if only `npm test -- --all` kills the mutant. */
+/** False if `npm test` has neither the test nor the seed that killed the mutant. */
 export function isCaughtSoon({ test, swarm, bare }: Kill): boolean {
-  const isTested = test !== null && !test.file.endsWith('.long.test.ts')
-  return isTested || (isFound(swarm) && swarm!.seeds <= QUICK.whole) || (isFound(bare) && bare!.seeds <= QUICK.bare)
+  const isTested = test !== null && !/\.(long|search|self)\.test\.ts$/.test(test.file)
+  return isTested || (isFound(swarm) && swarm!.seeds <= QUICK_COUNTS.whole) || (isFound(bare) && bare!.seeds <= QUICK_COUNTS.bare)
 }
 
 function isFound(swarmed: SeedSearch | null | undefined): boolean {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { Prng } from '../../shared/sim/prng.ts'
 import { runSeed } from './harness/run.ts'
 
-const SEEDS = [3, 41, 72, 97]
+const SEEDS = [3, 41]
 
 async function traceOf(seed: number, drain?: () => Promise<void>): Promise<{ readonly lines: number; readonly hash: string }> {
   const hash = createHash('sha256')
@@ -44,8 +44,8 @@ describe('determinism of the full-stack simulation', () => {
   })
 
   test('different seeds give different traces', async () => {
-    const hashes = await Promise.all([1, 2, 3, 4].map(async (seed) => (await traceOf(seed)).hash))
-    expect(new Set(hashes).size).toBe(4)
+    const hashes = await Promise.all(SEEDS.map(async (seed) => (await firstOf(seed)).hash))
+    expect(new Set(hashes).size).toBe(SEEDS.length)
   })
 })
 

@@ -1,22 +1,8 @@
 /** Defines the swarm tests: many short simulation runs, each with its own random faults. */
 import { expect, test } from 'vitest'
 import type { RunResult } from './harness/run-result.ts'
+import { COUNTS } from './seed-counts.ts'
 import { inject, injectIntoCore } from '../mutants/inject.ts'
-
-/**
- * The number of core-only runs. The other kinds cost more, so `COUNTS` has fewer of them. `WORLDS=n` scales all kinds, and `npm test --
- * --all` does 2,000 core-only runs.
- */
-const RUNS = Number(process.env['WORLDS'] ?? 100)
-export const COUNTS = {
-  bare: RUNS,
-  whole: Math.ceil(RUNS / 4),
-  meshed: Math.ceil(RUNS / 66),
-  parted: Math.max(2, Math.ceil(RUNS / 100)),
-  kept: Math.ceil(RUNS / 100),
-  counted: Math.ceil(RUNS / 100),
-  recovery: Math.ceil(RUNS / 40),
-}
 
 /** The number of seeds per test. */
 const BATCH = 50

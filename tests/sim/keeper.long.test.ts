@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { searchKeeperSeeds } from './keeper.ts'
-import { COUNTS } from './full-stack.ts'
+import { COUNTS } from './seed-counts.ts'
 
 const SEEDS = COUNTS.kept
 

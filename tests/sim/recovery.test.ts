@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { searchQuorumLossSeeds } from './recovery.ts'
-import { COUNTS } from './full-stack.ts'
+import { COUNTS } from './seed-counts.ts'
 
 const SEEDS = COUNTS.parted
 

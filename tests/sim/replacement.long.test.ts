@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { runReplacementSeed } from './replacement/run.ts'
+import { COUNTS } from './seed-counts.ts'
 
-const SEEDS = 25
+const SEEDS = COUNTS.replacement
 
 test('G20 to G24: despite crashes and partitions, a replaced list has a successor with every edit once, and newcomers get nothing', async () => {
   const results = []

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runSeeds, violationsIn } from './restore.ts'
-import { COUNTS } from './full-stack.ts'
+import { COUNTS } from './seed-counts.ts'
 
 const SEEDS = COUNTS.recovery
 

@@ -1,12 +1,9 @@
-/** The quorum-loss simulation with headings, conversions, section moves, sorts and clears, and mutants of the code that merges them. */
+/** The quorum-loss simulation with headings, conversions, section moves, sorts and clears. */
 import { expect, test } from 'vitest'
-import { inFile } from '../mutants/mutant.ts'
-import type { Patch } from '../mutants/mutant.ts'
 import { searchQuorumLossSeeds } from './recovery.ts'
+import { COUNTS } from './seed-counts.ts'
 
-const SEEDS = 15
-/** The search begins at a seed that killed the mutant, and goes on if a change to the product has shifted the seeds. */
-const MUTANT_SEEDS = 100
+const SEEDS = COUNTS.sections
 
 test('G15, G16: across lost quorums nothing is lost or duplicated, and no item changes section unless someone moved it', async () => {
   const { broken, clusters, unions, sectionCommands } = await searchQuorumLossSeeds([], 18, SEEDS, false, true)
@@ -14,17 +11,4 @@ test('G15, G16: across lost quorums nothing is lost or duplicated, and no item c
   expect(clusters).toBeGreaterThan(2 * SEEDS)
   expect(unions).toBeGreaterThan(SEEDS)
   expect(sectionCommands).toBeGreaterThan(5 * SEEDS)
-})
-
-test.each<[string, string, number, Patch]>([
-  [
-    'a union places items only by their anchors',
-    'no item changes section',
-    18,
-    inFile('diff')('needsMergedOrder(this.#diverged)', 'false'),
-  ],
-  ['a union drops a clear', 'cleared', 5, inFile('diff')('this.#compareClears()', '', 'result')],
-])('the simulation finds a violation with the mutant in which %s', async (_, invariant, first, patch) => {
-  const { broken } = await searchQuorumLossSeeds([patch], first, MUTANT_SEEDS, true, true)
-  expect(broken).toEqual([expect.stringContaining(invariant)])
 })

@@ -1,0 +1,27 @@
+/** The simulation of rooms with forced clusters and restored storage must find injected bugs. */
+import { expect, test } from 'vitest'
+import { ANSWERS_HOLD, NONE_LOST } from './room/invariants.ts'
+import { inFile, type Patch } from '../mutants/mutant.ts'
+import { searchRecovery } from './room.ts'
+
+const MUTANT_SEEDS = 30
+
+const NO_HISTORY = inFile('replica')('history: history.snapshot()', 'history: null', 'snapshot')
+const NO_TAIL = inFile('newCluster')('state.hasHistory ?', 'false ?', 'createClusterFromLog')
+
+test.each<[string, string, readonly Patch[]]>([
+  ['a forced cluster begins with a state and no commands', NONE_LOST, [NO_HISTORY, NO_TAIL]],
+  ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY]],
+  ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')]],
+  [
+    'a session is settled in only one of several copies',
+    'all members end in one cluster with one state',
+    [
+      inFile('reconciler')('sessions.has(session))', 'sessions.has(session)).slice(0, 1)', 'settled'),
+      inFile('reconciler')('replica.lastSeq(session) < last', 'true', '#isInFlight'),
+    ],
+  ],
+])('the room simulation finds a violation if %s', async (_, invariant, patches) => {
+  const results = await searchRecovery(patches, 1, MUTANT_SEEDS)
+  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
+})
