@@ -1,6 +1,5 @@
-/** Imports each kind of source in the served page, under its Content Security Policy. */
-import { randomBytes } from 'node:crypto'
-import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+/** Imports in the served page, under its Content Security Policy. tests/import and tests/ui/import-* have the variants of each format. */
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-core'
@@ -8,15 +7,13 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { dropOrPaste } from '../support/drop-or-paste.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
-import { wordDocument, workbook, zip } from '../support/zip-files.ts'
+import { wordDocument, workbook } from '../support/zip-files.ts'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
 
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-const EXPORTS = join(import.meta.dirname, '../support/exports')
-const MB = 1024 * 1024
 const TOO_MANY = 'Too many lines. A list holds at most 5,000 items.'
 const TOO_LONG = 'A line is too long. An item holds at most 2,000 characters.'
 const KITE_AND_SAIL = ['✓Kite', 'Sail']
@@ -84,6 +81,13 @@ async function previewOf(page: Page, files: Files): Promise<readonly string[]> {
   return readPreview(page)
 }
 
+async function expectTooManyLines(page: Page, name: string, content: string | Uint8Array): Promise<void> {
+  await choose(page, { [name]: content })
+  await sheetOf(page).getByRole('alert').getByText(TOO_MANY).waitFor()
+  expect(await rowsOf(page).count(), name).toBe(0)
+  await closeSheet(page)
+}
+
 const paste = (field: Locator, text: string): Promise<void> =>
   field.evaluate((element, text) => {
     const clipboardData = new DataTransfer()
@@ -94,61 +98,34 @@ const paste = (field: Locator, text: string): Promise<void> =>
 const run = (content: string): string => `<w:r>${content}</w:r>`
 const words = (text: string): string => run(`<w:t>${text}</w:t>`)
 const paragraph = (...runs: readonly string[]): string => `<w:p>${runs.join('')}</w:p>`
-const TRIP_DOCUMENT = paragraph(words('☒ Kite')) + paragraph(words('☐ Sail'))
 const TRIP_SHEET = [
   ['Item', 'Done'],
   ['Kite', true],
   ['Sail', false],
 ]
 
-test('each kind of file is imported with its ticks', () =>
+test('a web page is imported without loading or running anything, and so are the files of a dropped folder', () =>
   inList(async ({ page }) => {
-    const note = '{"title":"Trip","listContent":[{"text":"Kite","isChecked":true},{"text":"Sail","isChecked":false}]}'
-    const todo = (fields: string): string => `BEGIN:VTODO\r\n${fields}\r\nEND:VTODO\r\n`
-    const sources: Files = {
-      'trip.csv': 'Item,Done\nKite,yes\nSail,no\n',
-      'trip.json': note,
-      'trip.html': '<!doctype html><ul><li><input type="checkbox" checked>Kite<li><input type="checkbox">Sail</ul>',
-      'styled.html':
-        '<!doctype html><base href="https://pages.invalid/"><style>p { color: red }</style><script>alert(1)</script><img src="https://pictures.invalid/a.png">' +
-        '<p style="text-decoration: line-through">Kite</p><p>Sail</p>',
-      'trip.ics': `BEGIN:VCALENDAR\r\n${todo('SUMMARY:Kite\r\nSTATUS:COMPLETED')}${todo('SUMMARY:Sail')}END:VCALENDAR\r\n`,
-      'trip.opml': '<?xml version="1.0"?><opml><body><outline text="Kite" _complete="true"/><outline text="Sail"/></body></opml>',
-      'trip.xlsx': workbook({ Units: [['kg'], ['g']], Trip: TRIP_SHEET }, { Units: 'hidden' }),
-      'trip.docx': wordDocument(TRIP_DOCUMENT),
-      'nested.zip': zip({ 'Part-1.zip': zip({ 'Trip.json': note }) }),
-      'document.zip': zip({ 'Trip.docx': wordDocument(TRIP_DOCUMENT) }),
-      'takeout.zip': zip({ 'Takeout/Keep/photo.jpg': randomBytes(24 * MB), 'Takeout/Keep/Trip.json': note }, 0),
-    }
-    for (const [name, content] of Object.entries(sources)) expect(await previewOf(page, { [name]: content }), name).toEqual(KITE_AND_SAIL)
+    const styled =
+      '<!doctype html><base href="https://pages.invalid/"><style>p { color: red }</style><script>alert(1)</script><img src="https://pictures.invalid/a.png">' +
+      '<p style="text-decoration: line-through">Kite</p><p>Sail</p>'
+    expect(await previewOf(page, { 'styled.html': styled })).toEqual(KITE_AND_SAIL)
+
+    const files = { 'a.org': '* TODO Rope', 'b.xlsx': workbook({ Trip: TRIP_SHEET }), 'c.docx': wordDocument(paragraph(words('Oar'))) }
+    const data = { items: [], files: [await writeFolder(files)], dragOperationsMask: 1 }
+    const session = await page.context().newCDPSession(page)
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+      await session.send('Input.dispatchDragEvent', { type, x: 5, y: 300, data })
+    expect((await readPreview(page)).toSorted()).toEqual(['Oar', 'Rope', 'Sail', '✓Kite'])
   }))
 
-test('exports of Vikunja and Joplin, and a table with a date before its done column, are imported with the right ticks', () =>
+test('files with too many lines are refused and not drawn, and the front page creates a list from a workbook', () =>
   inList(async ({ page }) => {
-    const previewOfExport = async (...paths: readonly string[]): Promise<readonly string[]> => {
-      await openSheet(page)
-      await sheetOf(page)
-        .locator('input[type=file]')
-        .setInputFiles(paths.map((path) => join(EXPORTS, path)))
-      return readPreview(page)
-    }
-    // Each project becomes a section.
-    const tasks = ['Flat', 'Bleed the radiators', '✓Pay the rent', 'Oil the door', 'Garden', 'Sow beans']
-    expect(await previewOfExport('vikunja.zip')).toEqual(tasks)
-    expect(await previewOfExport('vikunja-2021.zip')).toEqual(tasks)
-    expect(await previewOfExport('date-before-done.csv')).toEqual(['Milk', '✓Bread', 'Eggs'])
-    const notes = (await readdir(join(EXPORTS, 'joplin'))).toSorted().map((name) => join('joplin', name))
-    expect(await previewOfExport(...notes)).toEqual(['Collect the coat', '✓Post the parcel', 'Renew the library card'])
-  }))
-
-test('the front page refuses too many lines, and creates a list from a workbook', () =>
-  inList(async ({ page }) => {
+    await expectTooManyLines(page, 'rows.csv', `Item,Done\n${numbered(39_000).join(',no\n')}`)
+    await expectTooManyLines(page, 'lines.docx', wordDocument(paragraph(words('Rope')).repeat(50_000)))
     await page.getByRole('link', { name: 'All lists' }).click()
     await page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
-    await choose(page, { 'lines.txt': numbered(50_000).join('\n') })
-    await sheetOf(page).getByText(TOO_MANY).waitFor()
-    expect(await rowsOf(page).count()).toBe(0)
-    await closeSheet(page)
+    await expectTooManyLines(page, 'lines.txt', numbered(50_000).join('\n'))
     await choose(page, { 'Boat.xlsx': workbook({ Sheet1: TRIP_SHEET }) })
     await sheetOf(page).getByRole('button', { name: 'Create 1 list' }).click()
     await sheetOf(page).waitFor({ state: 'detached' })
@@ -183,36 +160,6 @@ test('a Word document is found through its relationships, with each text box onc
     ]
     const lines = await previewOf(page, { 'trip.docx': wordDocument(body.join(''), 'word/document2.xml') })
     expect(lines).toEqual(['Tent', 'Rope', 'Eggs 2\u20113', '✓Kite', 'Sail', '✓Oar', 'Bait', '✓Map'])
-  }))
-
-test('the Org files, workbooks and Word documents of a dropped folder are imported', () =>
-  inList(async ({ page }) => {
-    const files = { 'a.org': '* TODO Rope', 'b.xlsx': workbook({ Trip: TRIP_SHEET }), 'c.docx': wordDocument(paragraph(words('Oar'))) }
-    const data = { items: [], files: [await writeFolder(files)], dragOperationsMask: 1 }
-    const session = await page.context().newCDPSession(page)
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-      await session.send('Input.dispatchDragEvent', { type, x: 5, y: 300, data })
-    expect((await readPreview(page)).toSorted()).toEqual(['Oar', 'Rope', 'Sail', '✓Kite'])
-  }))
-
-test('a source that is too large is refused with a message, and nothing is drawn', () =>
-  inList(async ({ page }) => {
-    const inner = zip({ 'a.txt': 'a'.repeat(14 * MB) })
-    for (const [name, content, message] of [
-      ['lines.txt', numbered(50_000).join('\n'), TOO_MANY],
-      ['more-lines.txt', numbered(500_000).join('\n'), TOO_MANY],
-      ['fewer-lines.txt', numbered(39_000).join('\n'), TOO_MANY],
-      ['rows.csv', `Item,Done\n${numbered(200_000).join(',no\n')}`, TOO_MANY],
-      ['fewer-rows.csv', `Item,Done\n${numbered(39_000).join(',no\n')}`, TOO_MANY],
-      ['lines.docx', wordDocument(paragraph(words('Rope')).repeat(50_000)), TOO_MANY],
-      ['line.txt', 'a'.repeat(5 * MB), TOO_LONG],
-      ['nested.zip', zip({ '1.zip': inner, '2.zip': inner }), 'at most 20 MB'],
-    ] as const) {
-      await choose(page, { [name]: content })
-      await sheetOf(page).getByRole('alert').getByText(message).waitFor()
-      expect(await rowsOf(page).count(), name).toBe(0)
-      await closeSheet(page)
-    }
   }))
 
 test('a paste that is too large is refused in every field, and what was typed there stays', () =>
