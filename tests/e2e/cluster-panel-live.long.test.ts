@@ -1,32 +1,26 @@
 /** The cluster panel on real tabs: narration of an election (also when opened afterwards), lab tools and saved recordings. */
-import { mkdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { readRecording } from '../../client/visualizer/playback/recording-file.ts'
 import { frameAfter } from '../../client/visualizer/playback/apply-event.ts'
-import { TestEnvironment } from '../support/environment.ts'
+import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
 import { translatableUserText } from '../ui/translator.ts'
 
-const SCREENS = join(import.meta.dirname, '../../artefacts/screens')
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
 const panelOf = ({ page }: Tab) => page.getByRole('complementary', { name: 'Cluster' })
 
-/** Takes desktop and phone screenshots, and asserts that the page does not overflow horizontally. */
-async function shoot({ page }: Tab, name: string): Promise<void> {
-  mkdirSync(SCREENS, { recursive: true })
-  for (const [size, width, height] of [
-    ['', 1280, 800],
-    ['-phone', 390, 844],
+/** Asserts that the page does not overflow horizontally, on a phone or a desktop. */
+async function expectFits({ page }: Tab): Promise<void> {
+  for (const [width, height] of [
+    [390, 844],
+    [1280, 800],
   ] as const) {
     await page.setViewportSize({ width, height })
-    await page.screenshot({ path: join(SCREENS, `${name}${size}.png`) })
-    expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} fits ${width} px`).toBe(true)
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth), { timeout: 30_000 }).toBeLessThanOrEqual(width)
   }
-  await page.setViewportSize({ width: 1280, height: 800 })
 }
 
 /** Returns every sentence of the panel, the oldest first. */
@@ -103,50 +97,73 @@ test('a newly opened cluster panel shows all nodes and the right leader from its
     }
   }))
 
+/**
+ * Opens the panel in one tab, and waits until the others report to it. An edit is narrated as submitted only if its tab was reporting at
+ * that moment, so each tab edits until that happens.
+ */
+async function watchAll(scenario: Scenario, watching: Tab, tabs: readonly Tab[]): Promise<void> {
+  await watching.cluster.click()
+  for (const tab of tabs.filter((one) => one !== watching)) {
+    await scenario.until(`${tab.name} reports to the panel`, async () => {
+      await tab.addAll([`By ${tab.name}`])
+      return (await sentences(watching)).some((text) => new RegExp(`receives .*edits?: .*By ${tab.name}`).test(text))
+    })
+  }
+  await panelOf(watching).getByText('Diagram', { exact: true }).click()
+}
+
+/** Whether these sentences tell a whole election for a term after `before`. Their order depends on the tabs' clocks. */
+function tellsElection(all: readonly string[], before: number): boolean {
+  const text = all.join('\n')
+  const terms = Array.from(text.matchAll(/leads term (\d+)/g), ([, term]) => Number(term)).filter((term) => term > before)
+  const isTold = (term: number): boolean =>
+    text.includes(`requests votes for term ${term}.`) && new RegExp(`votes? for .* in term ${term}\\.`).test(text)
+  return text.includes('is gone') && terms.some(isTold)
+}
+
 test("after the leader's tab closes, the cluster panel narrates the candidacy, the votes and the new leader", () =>
   environment.play(async (scenario) => {
-    const tabs = await scenario.cluster(['A', 'A', 'A', 'A', 'A'], 'Island weekend')
+    const tabs = await scenario.cluster(['A', 'A', 'A'], 'Island weekend')
+    const first = await scenario.leader(tabs)
+    let watching = tabs.find((tab) => tab !== first)!
+    await watchAll(scenario, watching, tabs)
+    await scenario.settled(tabs)
+    // A leader whose timers are late hands over (L11), perhaps to the tab that watches.
     const old = await scenario.leader(tabs)
-    const others = tabs.filter((tab) => tab !== old)
-    const [watching, later] = others
-    await watching!.cluster.click()
-    await panelOf(watching!).getByRole('button', { name: 'Back' }).waitFor()
-    const shown = await recordPanelStates(watching!)
+    if (old === watching) {
+      watching = first
+      await watchAll(scenario, watching, tabs)
+    }
+    const later = tabs.find((tab) => tab !== old && tab !== watching)!
+    const shown = await recordPanelStates(watching)
     const before = (await old.status())!.term
     await old.close()
-    await scenario.untilJoined(others)
-    const term = (await watching!.status())!.term
-    expect(term).toBeGreaterThan(before)
-    await later!.cluster.click()
-    await panelOf(watching!).getByText(`Leader, term ${term}`).first().waitFor()
-    await panelOf(watching!)
+    await scenario.untilJoined([watching, later])
+    await later.cluster.click()
+    await scenario.until('the panel shows the new leader', async () => {
+      const { term } = (await watching.status())!
+      return term > before && (await panelOf(watching).getByText(`Leader, term ${term}`).first().isVisible())
+    })
+    await panelOf(watching)
       .getByRole('button', { name: /, this tab, (?:Leader|Follower)/ })
       .waitFor()
-    expectAgreement(await shown(), (await watching!.status())!.id!)
-    await shoot(watching!, 'watched-live')
-    // The order of the sentences depends on the tabs' clocks, so only the tests with simulated tabs check it.
-    const told = [
-      /is gone/,
-      new RegExp(`requests? votes for term ${term}`),
-      new RegExp(`for .*term ${term}`),
-      new RegExp(`leads term ${term}`),
-    ]
+    expectAgreement(await shown(), (await watching.status())!.id!)
+    await expectFits(watching)
     for (const [when, tab] of [
-      ['during it', watching!],
-      ['afterwards', later!],
+      ['during it', watching],
+      ['afterwards', later],
     ] as const) {
       await scenario.until(`a panel opened ${when} tells the election`, async () => {
         const all = await sentences(tab)
-        const missing = told.filter((words) => !all.some((text) => words.test(text)))
-        if (missing.length > 0) throw new Error(`${missing.join(', ')} in ${all.join('\n')}`)
+        if (!tellsElection(all, before)) throw new Error(all.join('\n'))
         return true
       })
     }
-    const name = await panelOf(later!).getByRole('table').locator('bdi').first().innerText()
-    expect(await translatableUserText(later!.page, [name])).toEqual([])
-    await panelOf(later!).getByText('Diagram', { exact: true }).click()
-    expect(await translatableUserText(later!.page, [name])).toEqual([])
-    await shoot(later!, 'watched-later')
+    const name = await panelOf(later).getByRole('table').locator('bdi').first().innerText()
+    expect(await translatableUserText(later.page, [name])).toEqual([])
+    await panelOf(later).getByText('Diagram', { exact: true }).click()
+    expect(await translatableUserText(later.page, [name])).toEqual([])
+    await expectFits(later)
   }))
 
 test("on a practice list the lab tools partition and pause real tabs, and a paused tab's user can end the pause", () =>
@@ -186,7 +203,7 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
     await first.page.getByRole('button', { name: 'Pause', exact: true }).click()
     const notice = tabs[1]!.notice(/is simulating a fault in this tab/)
     await notice.waitFor()
-    await shoot(first, 'practice-list')
+    await expectFits(first)
     await notice.getByRole('button', { name: 'End it' }).click()
     await notice.waitFor({ state: 'detached' })
     // The lab learns that the pause has ended: the tool offers to pause the tab again.

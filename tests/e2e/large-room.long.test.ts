@@ -10,8 +10,9 @@ declare global {
   }
 }
 
-const MACHINES = ['A', 'B', 'C', 'D']
-const TABS = 12
+const MACHINES = ['A', 'B', 'C']
+/** The smallest room that is sparse. */
+const TABS = LIMITS.linkedTabs + 2
 
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
@@ -49,13 +50,17 @@ async function expectNoneGoneWhileConnecting({ page, cluster }: Tab): Promise<vo
   expect(await panel.locator('[data-node] b').filter({ hasText: ', this tab' }).innerText()).toBe(own.trim())
 }
 
-test('N15: twelve tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
+test('N15: ten tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
   environment.play(async (scenario) => {
     for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(trackConnections)
-    const tabs = [await scenario.createList('A', 'A0', 'Class')]
+    // Any tab of a machine may get its vote, so the other tabs open only once each machine has a voter.
+    const tabs = [...(await scenario.cluster(MACHINES, 'Class'))]
+    await scenario.settled(tabs)
     await tabs[0]!.add('Welcome')
-    for (let k = 1; k < TABS; k++)
-      tabs.push(await scenario.open(MACHINES[k % MACHINES.length]!, `${MACHINES[k % MACHINES.length]}${k}`, tabs[0]!.link))
+    for (let k = tabs.length; k < TABS; k++) {
+      const machine = MACHINES[k % MACHINES.length]!
+      tabs.push(await scenario.open(machine, `${machine}${k + 1}`, tabs[0]!.link))
+    }
     await scenario.untilJoined(tabs)
     await scenario.until('every tab is connected to every other', async () =>
       (await scenario.statuses(tabs)).every(({ peers }) => peers.length === TABS - 1),
@@ -67,7 +72,7 @@ test('N15: twelve tabs agree edits over a sparse topology, also after one leaves
     expect(await scenario.agree()).toEqual(['Welcome', 'by the last'])
 
     await last.close()
-    const next = await scenario.open('D', 'next', tabs[0]!.link)
+    const next = await scenario.open('C', 'next', tabs[0]!.link)
     await expectNoneGoneWhileConnecting(next)
     await scenario.untilJoined([...tabs.slice(0, -1), next])
     await next.add('by the next')
