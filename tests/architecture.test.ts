@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { findViolations } from './architecture/rules.ts'
+import { findViolations, unusedImportRules } from './architecture/rules.ts'
 import { readTree } from './architecture/tree.ts'
 
 const root = join(import.meta.dirname, '..')
@@ -12,6 +12,13 @@ test('the repository violates none of its rules for imports, globals, type names
   const tree = readTree(root)
   expect(tree.size).toBeGreaterThan(20)
   expect(findViolations(tree).join('\n')).toBe('')
+})
+
+test('the architecture check reads every folder and file in the table of imports', () => {
+  const tree = readTree(root)
+  expect(unusedImportRules(tree)).toEqual([])
+  const withoutLibrary = new Map([...tree].filter(([path]) => !path.startsWith('library/')))
+  expect(unusedImportRules(withoutLibrary)).toContain('library')
 })
 
 /** The violations in a tree with these files. */

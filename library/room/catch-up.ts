@@ -3,7 +3,7 @@ import type { Host } from '../../shared/host/host.ts'
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { peersWithLeader } from '../../shared/recovery/cluster-choice.ts'
-import type { RoomClient } from './open.ts'
+import type { RoomClient } from './room-client.ts'
 
 /** The transport has no event for a failed connection attempt, so it is polled. */
 const POLL_INTERVAL: Millis = 50

@@ -2,13 +2,13 @@
 import type { unpack } from '../../shared/wire/msgpack.ts'
 import type { RoomClientApi } from './view.ts'
 
-export type Unpack = typeof unpack
+export type ArgumentDecoder = typeof unpack
 
 export interface Devtools {
   /** True while Vite applies a hot update, and shortly afterwards. */
   readonly isUpdating: boolean
   /** Called after each change of a member. `me` is its person id, and `unpack` decodes the arguments in its history. */
-  changed(client: RoomClientApi, me: string, unpack: Unpack): void
+  changed(client: RoomClientApi, me: string, unpack: ArgumentDecoder): void
 }
 
 export type DevtoolsGlobal = typeof globalThis & { flotillaDevtools?: Devtools }

@@ -7,7 +7,6 @@ import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import type { AnswerTracker } from '../../shared/room/answer-tracker.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
-import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../shared/room/recovery-strategy.ts'
 import { RoomClock } from '../../shared/room/room-clock.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
@@ -24,8 +23,9 @@ import { createRoom } from './create-room.ts'
 import { devtools } from './devtools-hook.ts'
 import { errorLogger } from './error-logger.ts'
 import { OtherAppDetector } from './other-app.ts'
+import type { RoomClient } from './room-client.ts'
 
-export type RoomClient = ClusterClient<RoomAnswer, RoomReplica>
+export type { RoomClient }
 export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'>
 
 /** The page or process that opens a room. */

@@ -1,5 +1,5 @@
 /** The script that the plug-in adds to pages in development. It reports hot updates to `openRoom`, and logs commands and leaders. */
-import type { DevtoolsGlobal, Unpack } from '../room/devtools-hook.ts'
+import type { DevtoolsGlobal, ArgumentDecoder } from '../room/devtools-hook.ts'
 import type { RoomClientApi } from '../room/view.ts'
 
 interface HotContext {
@@ -56,7 +56,7 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
   }
 
   const observed = new WeakSet<object>()
-  function logCommands(client: RoomClientApi, me: string, unpack: Unpack): void {
+  function logCommands(client: RoomClientApi, me: string, unpack: ArgumentDecoder): void {
     const { replica } = client
     if (observed.has(replica)) return
     observed.add(replica)

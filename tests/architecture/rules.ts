@@ -157,9 +157,7 @@ const SOURCE_FOLDERS = ['shared', 'server', 'client', 'library']
 
 /** Describes all violations. Empty if there are none. */
 export function findViolations(tree: Tree): readonly string[] {
-  const sources = [...tree]
-    .filter(([path]) => CODE.test(path) && SOURCE_FOLDERS.some((folder) => isUnder(path, folder)))
-    .map(([path, text]) => readSource(path, text))
+  const sources = [...tree].filter(([path]) => isCheckedSource(path)).map(([path, text]) => readSource(path, text))
   return [
     ...sources.flatMap(forbiddenImports),
     ...sources.flatMap(bannedWords),
@@ -169,6 +167,14 @@ export function findViolations(tree: Tree): readonly string[] {
     ...[...tree].flatMap(longFiles),
   ]
 }
+
+/** The places in the table of imports to which no file of the tree belongs. Their rules check nothing. */
+export function unusedImportRules(tree: Tree): readonly string[] {
+  const used = new Set([...tree.keys()].filter(isCheckedSource).map(ruleNameOf))
+  return Object.keys(IMPORT_RULES).filter((place) => !used.has(place))
+}
+
+const isCheckedSource = (path: string): boolean => CODE.test(path) && SOURCE_FOLDERS.some((folder) => isUnder(path, folder))
 
 /** Imports that the table does not allow. */
 function forbiddenImports({ path, imports }: Source): readonly string[] {

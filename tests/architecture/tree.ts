@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Tree } from './source.ts'
 
-const FOLDERS = ['shared', 'server', 'client', 'tests', 'scripts']
+const FOLDERS = ['shared', 'server', 'client', 'library', 'tests', 'scripts']
 const TEXT = /\.(ts|mjs|svelte|css|html)$/
 
 export function readTree(root: string): Tree {
