@@ -125,7 +125,8 @@ export function readSite(dist: string, policy: string, settings: PageSettings): 
  * library's Worker.
  */
 function inlineScriptPolicy(page: string): string {
-  const scripts = [...page.matchAll(/<script(?: type="module")?>([^]*?)<\/script>/g)]
+  // The HTML parser turns CRLF and CR into LF, and browsers hash the parsed text.
+  const scripts = [...page.replaceAll(/\r\n?/g, '\n').matchAll(/<script(?: type="module")?>([^]*?)<\/script>/g)]
   const hashes = scripts.map(([, script]) => `'sha256-${createHash('sha256').update(script!).digest('base64')}'`)
   const workers = page.includes(`flotilla${ROOM}`) ? `; worker-src 'self' blob:` : ''
   return hashes.length === 0 ? '' : `; script-src 'self' ${hashes.join(' ')}${workers}`

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { connect as connectTcp } from 'node:net'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -83,6 +84,19 @@ describe('Static files and monitoring endpoints', () => {
     expect(policy).toContain(`default-src 'self'`)
     expect(policy).not.toMatch(/https?:|wss?:|\*|unsafe-eval/)
     expect(policy).not.toMatch(/script-src[^;]*unsafe/)
+  })
+
+  test.each([
+    ['LF', '\n'],
+    ['CRLF', '\r\n'],
+    ['CR', '\r'],
+  ])('the CSP allows an inline script with %s line ends by the hash of its text with LF, as browsers compute it', async (_, lineEnd) => {
+    const folder = await dist()
+    const script = '\nconst a = 1\n\nconst b = 2\n'
+    await writeFile(join(folder, 'index.html'), `<!doctype html><script type="module">${script.replaceAll('\n', lineEnd)}</script>`)
+    const { port } = await start({}, { dist: folder })
+    const policy = (await fetch(`http://localhost:${port}/`)).headers.get('content-security-policy')!
+    expect(policy).toContain(`script-src 'self' 'sha256-${createHash('sha256').update(script).digest('base64')}'`)
   })
 
   test("a configured signaling origin appears in the page's meta tag and in the CSP, for both https and WebSockets", async () => {
