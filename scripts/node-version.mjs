@@ -4,6 +4,6 @@ const fits = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || m
 
 if (!fits) {
   console.error('Flotilla needs Node 20.19 or later of its line, or 22.12 and newer. This is Node ' + process.versions.node + '.')
-  console.error('Get one at https://nodejs.org, or with a version manager: nvm install 20')
+  console.error('Get one at https://nodejs.org, or with a version manager: nvm install 24')
   process.exit(1)
 }
