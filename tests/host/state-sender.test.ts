@@ -49,11 +49,14 @@ test('sends the state without snapshot metadata to a tab up to protocol 6', () =
   ])
 })
 
-test('limits the chunks per second that one tab receives', () => {
+test('limits the chunks per second that one tab receives', async () => {
   const fixture = lender()
-  const lent = Array.from({ length: 100 }, () => lentBy(fixture)).flat()
-  expect(lent.length).toBeGreaterThan(1)
-  expect(lent.length).toBeLessThan(100)
+  const burst = () => Array.from({ length: 100 }, () => lentBy(fixture)).flat()
+  expect(burst()).toHaveLength(64)
+  await fixture.pass(900)
+  expect(burst()).toHaveLength(0)
+  await fixture.pass(100)
+  expect(burst()).toHaveLength(64)
 })
 
 test('a tab without a state does not answer a borrow frame', () => {

@@ -38,7 +38,7 @@ test('adding several items, some of them done, is one step for undo and redo', a
   edits.undo(null)
   edits.undo(null)
   expect(await settledTexts()).toBe('')
-  expect(edits.toasts.every(({ is }) => is === 'undone' || is === 'redone')).toBe(true)
+  expect(edits.toasts.map(({ is }) => is)).toEqual(['undone'])
 })
 
 test('pasting several lines into an item is one undo step', async () => {
