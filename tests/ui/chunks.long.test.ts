@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { CHUNK } from '../../client/ui/rows/chunks.ts'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
 import { frame, openLong, TEST_MS, renderAllRows } from './long-gallery.ts'
 
 /** The rows added per frame. It takes several such frames to split a chunk. */
@@ -61,6 +61,7 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
 
   test('a row being edited keeps its text, caret and screen position when another user moves it far away', async () => {
     await renderAllRows(page)
+    await animate(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
     await page.keyboard.press('Enter')
@@ -82,6 +83,7 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
 
   test('the viewport stays put when another user moves an edited row that is scrolled out of view', async () => {
     await renderAllRows(page)
+    await animate(page)
     const field = page.locator('[data-item="m.30"] textarea')
     await page.locator('[data-item="m.30"] input').focus()
     await page.keyboard.press('Enter')

@@ -18,10 +18,9 @@ const focused = (page: Page) =>
     return element.matches('[data-item] input') ? element.closest<HTMLElement>('[data-item]')!.dataset['item'] : element.localName
   })
 
-/** Opens a page without CSS scroll anchoring, as in Safari, and without animations, which would shift the measured positions. */
+/** Opens a page without CSS scroll anchoring, as in Safari. */
 async function open(query: string, phone = true, anchoring = 'none'): Promise<Page> {
   const page = await openPage(query, phone)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.addStyleTag({ content: `html, body { overflow-anchor: ${anchoring} }` })
   return page
 }

@@ -1,6 +1,6 @@
 /** A key press affects one or two rows, so its cost must not grow with the length of the list. */
 import type { CDPSession, Page } from 'playwright-core'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 120_000
@@ -9,11 +9,7 @@ const [FEW, MANY] = [50, 3_000]
 const RATIO_MAX = 2.5
 const PRESSES = 12
 
-const open = galleryPages()
-const pages: Page[] = []
-afterEach(async () => {
-  for (const page of pages.splice(0)) await page.close()
-})
+const open = galleryPages({ isAnimated: true })
 
 /**
  * The median CPU time of scripts and style recalculation for a key press and the next frame, in ms. Thread time is unaffected by other
@@ -21,7 +17,6 @@ afterEach(async () => {
  */
 async function costOf(count: number, enter: (page: Page) => Promise<void>, key: string): Promise<number> {
   const page = await open(`many=${count}`)
-  pages.push(page)
   await page.locator('[data-item="m.5"]').waitFor()
   await enter(page)
   const cdp = await page.context().newCDPSession(page)

@@ -9,7 +9,6 @@ const TEST_MS = 240_000
 async function openWithLargeFont(locale?: string): Promise<Page> {
   const page = await openPage('state=list', true, locale)
   await page.setViewportSize({ width: 360, height: 740 })
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.evaluate(() => (document.documentElement.style.fontSize = '200%'))
   return page
 }

@@ -13,7 +13,7 @@ interface Shift extends PerformanceEntry {
   readonly sources: readonly { readonly node: Node | null; readonly previousRect: DOMRect; readonly currentRect: DOMRect }[]
 }
 
-const openPage = galleryPages()
+const openPage = galleryPages({ isAnimated: true })
 
 /**
  * Opens a state and records layout shifts from the first frame, including those right after an input, which the browser marks as expected.
@@ -38,7 +38,10 @@ async function open(state: string, phone: boolean): Promise<Page> {
       return moved.splice(0)
     }
   })
-  await page.clock.install()
+  // Paused, so that the page's timers fire only in `shiftsAfter`.
+  const now = Date.now()
+  await page.clock.install({ time: now })
+  await page.clock.pauseAt(now + TEST_MS)
   return page
 }
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { Item, Typist } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
 
-const openPage = galleryPages()
+const openPage = galleryPages({ isAnimated: true })
 const HEBREW = 'קנה חלב ולחם'
 const RAIN = 'Rain jackets, even if the forecast says otherwise'
 
@@ -69,7 +69,7 @@ describe('UI 5 remote carets', { timeout: 60_000 }, () => {
     await typing(page)
     await expect.poll(() => page.locator('[data-caret]').count()).toBe(0)
     await page.keyboard.type('new ')
-    expect(await field.inputValue()).toBe(`Four new ${RAIN}`)
+    await expect.poll(() => field.inputValue()).toBe(`Four new ${RAIN}`)
   })
 
   test("the user's caret is sent as an offset into the text that others see, and cleared when editing ends", async () => {

@@ -7,7 +7,7 @@ const openPage = galleryPages()
 test.each(['light', 'dark'])('the list name and all items print in dark text with the %s theme', { timeout: 60_000 }, async (theme) => {
   const page = await openPage('state=list')
   await page.evaluate((theme) => (document.documentElement.dataset['theme'] = theme), theme)
-  await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' })
+  await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
   // A4 is narrower than the width at which the cluster panel fits beside the list.
   await page.setViewportSize({ width: 794, height: 1_123 })
   const wrong: Record<string, unknown> = {}

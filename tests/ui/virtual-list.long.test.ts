@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { RENDERED_MAX } from '../../client/ui/rows/gradual-rows.svelte.ts'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
 import { frame, openLong, stopTimers, TEST_MS } from './long-gallery.ts'
 
 const FULL = 5_000
@@ -108,6 +108,7 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
 
   test('the viewport stays put when others add and delete many items above it', async () => {
     await openList(FULL - 500)
+    await animate(page)
     await scrollTo(0.5)
     const before = await middleRow()
     await page.evaluate(() =>
@@ -199,6 +200,7 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
 
   test('a dragged row stays under the pointer while the page scrolls up through rows that were not rendered', async () => {
     await openList()
+    await animate(page)
     await scrollTo(0.5)
     const { k } = await middleRow()
     await row(k).hover()
@@ -237,7 +239,6 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
 
   test('a tick, a keystroke and an added item read as many items and change as many nodes with 4,800 items as with 1,200', async () => {
     const short = await workWith(1_200)
-    await page.close()
     const long = await workWith(4_800)
     expect(short.every(({ reads }) => reads > 0)).toBe(true)
     expect(long).toEqual(short)
