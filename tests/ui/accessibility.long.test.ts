@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
+import { frame } from './long-gallery.ts'
 
 interface Axe {
   run(
@@ -13,6 +14,15 @@ interface Axe {
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js')
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
+/** The menu entries that lead from the list menu to each sheet. */
+const SHEETS = [
+  ['Import…'],
+  ['More', 'Deleted items…'],
+  ['More', 'Save a copy'],
+  ['More', 'Forget this list…'],
+  ['Settings', 'You are'],
+  ['Settings', 'Keyboard'],
+]
 const openPage = galleryPages()
 
 /** Each violated rule, with the first offending element. */
@@ -33,39 +43,45 @@ describe.each([
 ] as const)('%s', (_, colorScheme, phone) => {
   test('every gallery state has no axe violations', { timeout: 300_000 }, async () => {
     const page = await openPage('state=list', phone)
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await page.emulateMedia({ colorScheme })
     const names = await page.evaluate(() => Object.keys(window.screens))
     expect(names.length).toBeGreaterThan(40)
     const found: Record<string, readonly string[]> = {}
     for (const name of names) {
       await page.evaluate((state) => window.fake.show(window.screens[state]!()), name)
+      await frame(page)
       const here = await violations(page)
       if (here.length > 0) found[name] = here
     }
     expect(found).toEqual({})
   })
 
-  test.each(['Deleted items…', 'Import…', 'Save a copy', 'You are', 'Keyboard', 'Forget this list…'])(
-    'the list menu and the sheet “%s” have no axe violations',
-    { timeout: 60_000 },
-    async (entry) => {
-      const page = await openPage('state=list', phone)
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+  test('the list menu, its submenus and their sheets have no axe violations', { timeout: 120_000 }, async () => {
+    const page = await openPage('state=list', phone)
+    await page.emulateMedia({ colorScheme })
+    const found: Record<string, readonly string[]> = {}
+    const checkOnce = async (name: string): Promise<void> => {
+      found[name] ??= await violations(page)
+    }
+    for (const path of SHEETS) {
       await page.getByRole('button', { name: 'List menu' }).click()
-      expect(await violations(page)).toEqual([])
-      if (entry !== 'Import…') {
-        await page.getByRole('menuitem', { name: entry === 'You are' || entry === 'Keyboard' ? 'Settings' : 'More' }).click()
-        expect(await violations(page)).toEqual([])
+      for (const [at, name] of path.entries()) {
+        const entry = page.getByRole('menuitem', { name })
+        await entry.waitFor()
+        await checkOnce(path[at - 1] ?? 'List menu')
+        await entry.click()
       }
-      await page.getByRole('menuitem', { name: entry }).click()
       await page.getByRole('dialog').waitFor()
-      expect(await violations(page)).toEqual([])
-    },
-  )
+      await checkOnce(path.at(-1)!)
+      await page.keyboard.press('Escape')
+      await page.getByRole('dialog').waitFor({ state: 'detached' })
+    }
+    expect(Object.entries(found).filter(([, broken]) => broken.length > 0)).toEqual([])
+  })
 
   test('the sheets of the front page have no axe violations, and return the focus when closed', { timeout: 60_000 }, async () => {
     const page = await openPage('state=front', phone)
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await page.emulateMedia({ colorScheme })
     const checkSheet = async (opener: Locator, entry: string | null, sheet: string): Promise<void> => {
       await opener.focus()
       await page.keyboard.press('Enter')
@@ -74,7 +90,7 @@ describe.each([
       expect(await violations(page)).toEqual([])
       await page.keyboard.press('Escape')
       await page.getByRole('dialog').waitFor({ state: 'detached' })
-      expect(await opener.evaluate((button) => button === document.activeElement)).toBe(true)
+      await expect.poll(() => opener.evaluate((button) => button === document.activeElement)).toBe(true)
     }
     await checkSheet(page.getByRole('button', { name: 'Actions for Flat chores' }), 'Save a copy…', 'Save a copy')
     await checkSheet(page.getByRole('button', { name: 'Settings' }), 'Import…', 'Import')
@@ -83,7 +99,7 @@ describe.each([
 
   test('the Share sheet, the History sheet and an item being edited have no axe violations', { timeout: 60_000 }, async () => {
     const page = await openPage('state=list', phone)
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await page.emulateMedia({ colorScheme })
     await page.getByRole('button', { name: 'Share' }).click()
     await page.getByRole('dialog').waitFor()
     expect(await violations(page)).toEqual([])

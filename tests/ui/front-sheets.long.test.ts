@@ -38,7 +38,7 @@ test('importing on the front page rejects a file without lists, and skips a list
   await sheet.getByRole('alert').getByText('copy the list, and paste it here').waitFor()
   await choose('nothing.txt', '\n\n')
   await sheet.getByRole('alert').getByText('No items found').waitFor()
-  expect(await sheet.getByRole('button', { name: /^Create/ }).isDisabled()).toBe(true)
+  await expect.poll(() => sheet.getByRole('button', { name: /^Create/ }).isDisabled()).toBe(true)
   await choose('all.txt', `Long\r\n\r\n${'[ ] one\r\n'.repeat(5_001)}\r\nShort\r\n\r\n[x] one\r\n`)
   await sheet.getByRole('listitem').getByText('Leave out 1').waitFor()
   await sheet.getByRole('button', { name: 'Create 1 list', exact: true }).click()

@@ -22,7 +22,7 @@ test('an item’s History sheet opens by keyboard, lists the changes, and return
   await sheet.getByText('Older changes are not kept.').waitFor()
   await page.keyboard.press('Escape')
   await sheet.waitFor({ state: 'detached' })
-  expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
+  await expect.poll(() => item.evaluate((box) => box === document.activeElement)).toBe(true)
 })
 
 test(
@@ -43,7 +43,7 @@ test(
       await sheetOf(page).getByRole('button', { name: 'Restore: Tent', exact: true }).waitFor()
       await close()
       await sheetOf(page).waitFor({ state: 'detached' })
-      expect(await item.evaluate((box) => box === document.activeElement)).toBe(true)
+      await expect.poll(() => item.evaluate((box) => box === document.activeElement)).toBe(true)
     }
   },
 )

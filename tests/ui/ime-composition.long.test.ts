@@ -65,10 +65,10 @@ describe('IME composition', { timeout: TEST_MS }, () => {
     const cdp = await page.context().newCDPSession(page)
     await cdp.send('Input.imeSetComposition', { text: 'ぎゅう', selectionStart: 3, selectionEnd: 3 })
     await cdp.send('Input.insertText', { text: '牛乳' })
-    expect(await box().inputValue()).toBe('牛乳')
+    await expect.poll(() => box().inputValue()).toBe('牛乳')
     await page.keyboard.press('Enter')
     await expect.poll(texts).toEqual(['牛乳'])
-    expect(await box().inputValue()).toBe('')
+    await expect.poll(() => box().inputValue()).toBe('')
   })
 
   test.each(['an item', 'an open line'] as const)(
@@ -103,7 +103,7 @@ describe('IME composition', { timeout: TEST_MS }, () => {
       }
       expect(await page.evaluate(() => (window as unknown as { ended: number }).ended)).toBe(0)
       await cdp.send('Input.insertText', { text: '日本' })
-      expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
+      await expect.poll(typedIn).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
       // Once the composition has ended, the rows take the list's real order.
       const orders = () =>
         page.evaluate(() => {
@@ -115,7 +115,7 @@ describe('IME composition', { timeout: TEST_MS }, () => {
           }
         })
       await expect.poll(async () => (await orders()).drawn).toEqual((await orders()).seen)
-      expect(await typedIn()).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
+      await expect.poll(typedIn).toBe(where === 'an item' ? 'Item number 9日本' : '日本')
     },
   )
 })

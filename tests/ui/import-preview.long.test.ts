@@ -42,7 +42,7 @@ test('importing into a list leaves out a total and a sheet of notes, and says wh
   await sheetOf(page).waitFor({ state: 'detached' })
   await dropOrPasteAll(page, 'drop', '', { 'Trip.xlsx': [...workbook({ Sheet1: cellsOf(NOTES), Food: cellsOf(FOOD) })] })
   await page.getByRole('button', { name: 'Add 2 items' }).waitFor()
-  expect(await sheetOf(page).getByText('looks like notes').count()).toBe(2)
+  await expect.poll(() => sheetOf(page).getByText('looks like notes').count()).toBe(2)
 })
 
 test('on the front page, a sheet of notes is left out until the user includes it, and columns can be corrected', async () => {
@@ -53,20 +53,20 @@ test('on the front page, a sheet of notes is left out until the user includes it
   await page.getByRole('button', { name: 'Create 2 lists' }).waitFor()
   await page.keyboard.press('Enter')
   await page.getByRole('group', { name: 'Done column' }).getByRole('radio', { name: 'No column' }).press('ArrowRight')
-  expect(await announcedAs(page, 'Done')).toEqual(['Kite'])
+  await expect.poll(() => announcedAs(page, 'Done')).toEqual(['Kite'])
   await page.getByRole('button', { name: 'Create 1 list' }).click()
   const items = [
     { text: 'Kite', done: true },
     { text: 'Sail', done: false },
   ]
-  expect(await createdLists(page)).toEqual([{ name: 'Van', items }])
+  await expect.poll(() => createdLists(page)).toEqual([{ name: 'Van', items }])
 })
 
 test('on the front page, each of many lists shows its first items, and the others on request', async () => {
   const page = await openPage('state=front')
   const files = Array.from({ length: 80 }, (_, n) => [`Trip ${n}.txt`, `[x] Kite ${n}\n[ ] Sail\n[ ] Oar\n[ ] Bait\n[x] Net ${n}`] as const)
   await dropOrPasteAll(page, 'drop', '', Object.fromEntries(files))
-  expect(await announcedAs(page, 'Done')).toEqual(files.map((_, n) => `Kite ${n}`))
+  await expect.poll(() => announcedAs(page, 'Done')).toEqual(files.map((_, n) => `Kite ${n}`))
   await sheetOf(page).getByText('2 more').last().press('Enter')
   await expect.poll(async () => (await announcedAs(page, 'Done')).at(-1)).toBe('Net 79')
 })

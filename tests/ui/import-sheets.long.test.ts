@@ -68,7 +68,7 @@ test('HTML and XML exports from Evernote, Notion, Keep, outliners and spreadshee
     ['struck.html', '<!doctype html><ul><li><s>Kite</s><li><s>Red</s> sail</ul>Oar', ['✓Kite', 'Red sail', '(Oar)']],
   ] as const) {
     await dropOrPaste(page, 'drop', text, name)
-    expect(await preview(page), name).toEqual(lines)
+    await expect.poll(() => preview(page), { message: name }).toEqual(lines)
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
@@ -101,7 +101,7 @@ test('items are imported from a zip archive and from Word documents', async () =
     ['struck.docx', word(struck('1', 'Kite') + struck('0', 'Sail'))],
   ] as const) {
     await dropOrPasteAll(page, 'drop', '', { [name]: bytes })
-    expect(await preview(page), name).toEqual(['✓Kite', 'Sail'])
+    await expect.poll(() => preview(page), { message: name }).toEqual(['✓Kite', 'Sail'])
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
@@ -114,7 +114,7 @@ test('headings in a web page and in a Word document become sections', async () =
   const word = Array.from(zipSync(Object.fromEntries(Object.entries(parts).map(([name, text]) => [name, strToU8(text)]))))
   for (const files of [{ 'a.html': '<h1>Trip</h1><h2>Toys</h2><ul><li>Kite</li></ul>' }, { 'a.docx': word }]) {
     await dropOrPasteAll(page, 'drop', '', files)
-    expect(await preview(page)).toEqual(['§Toys', 'Kite'])
+    await expect.poll(() => preview(page)).toEqual(['§Toys', 'Kite'])
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
   }
@@ -124,13 +124,13 @@ test('a category column becomes sections, which can be turned off and are not co
   const page = await openPage('state=list')
   await dropOrPaste(page, 'drop', 'Item,Category\nKite,Toys\nRye,Food\nBall,Toys', 'a.csv')
   const grouped = ['(Item)', '§Toys', 'Kite', 'Ball', '§Food', 'Rye']
-  expect(await preview(page)).toEqual(grouped)
+  await expect.poll(() => preview(page)).toEqual(grouped)
   await page.getByText('a.csv, 4 lines').waitFor()
   const column = page.getByRole('group', { name: 'Section column' })
   await column.getByRole('radio', { name: 'No column' }).check({ force: true })
-  expect(await preview(page)).toEqual(['(Item)', 'Kite', 'Rye', 'Ball'])
+  await expect.poll(() => preview(page)).toEqual(['(Item)', 'Kite', 'Rye', 'Ball'])
   await page.keyboard.press('ArrowRight')
-  expect(await preview(page)).toEqual(grouped)
+  await expect.poll(() => preview(page)).toEqual(grouped)
   await page.getByRole('button', { name: 'Add 3 items' }).click()
   await page.getByRole('heading', { name: 'Toys' }).waitFor()
 })
@@ -148,12 +148,12 @@ test('copied HTML keeps its done marks when pasted on the page or into the impor
       document.querySelector(selector)!.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
     }, selector)
   await paste('body')
-  expect(await preview(page)).toEqual(['✓Kite', 'Sail'])
+  await expect.poll(() => preview(page)).toEqual(['✓Kite', 'Sail'])
   const field = page.getByRole('dialog').getByRole('textbox')
   await field.fill('')
   await field.focus()
   await paste('dialog textarea')
-  expect(await preview(page)).toEqual(['✓Kite', 'Sail'])
+  await expect.poll(() => preview(page)).toEqual(['✓Kite', 'Sail'])
 })
 
 test('several dropped files are imported together, and an unreadable one is named in an error', async () => {
@@ -163,7 +163,7 @@ test('several dropped files are imported together, and an unreadable one is name
     'photo.pdf': '%PDF-1.7',
     'Food.csv': 'Item,Done\nRye,yes\nOats,no\n',
   })
-  expect(await preview(page)).toEqual(['(Trip)', '✓Kite', 'Sail', '(Food)', '✓Rye', 'Oats'])
+  await expect.poll(() => preview(page)).toEqual(['(Trip)', '✓Kite', 'Sail', '(Food)', '✓Rye', 'Oats'])
   await page.getByRole('alert').getByText('photo.pdf').waitFor()
   await page.getByRole('button', { name: 'Add 4 items' }).click()
   await page.getByRole('checkbox', { name: 'Oats', exact: true }).waitFor()
@@ -192,7 +192,7 @@ test('on the front page, several files and a pasted text become new lists', asyn
 test('the user can choose which CSV column holds the done marks', async () => {
   const page = await openPage('state=list')
   await dropOrPaste(page, 'drop', 'Item,Organic\nRye,yes\nOats,no\n', 'Food.csv')
-  expect(await preview(page)).toEqual(['(Item)', 'Rye', 'Oats'])
+  await expect.poll(() => preview(page)).toEqual(['(Item)', 'Rye', 'Oats'])
   await page.getByRole('group', { name: 'Done column' }).getByRole('radio', { name: 'Organic' }).check({ force: true })
-  expect(await preview(page)).toEqual(['(Item)', '✓Rye', 'Oats'])
+  await expect.poll(() => preview(page)).toEqual(['(Item)', '✓Rye', 'Oats'])
 })

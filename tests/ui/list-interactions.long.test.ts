@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { ListScreen, Screen } from '../../client/view.ts'
 import { galleryPages, stopTime } from './gallery-pages.ts'
+import { frame } from './long-gallery.ts'
 
 const openPage = galleryPages()
 const texts = (page: Page) => page.locator('[data-item] .text').allInnerTexts()
@@ -17,8 +18,8 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: 'List menu' }).click()
     await page.getByRole('menuitem', { name: 'Untick 4 done' }).click()
     await expect.poll(() => texts(page)).toHaveLength(12)
-    expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(0)
-    expect(await page.getByRole('button', { name: /done$/ }).count()).toBe(0)
+    await expect.poll(() => page.getByRole('checkbox', { checked: true }).count()).toBe(0)
+    await expect.poll(() => page.getByRole('button', { name: /done$/ }).count()).toBe(0)
   })
 
   test('on a first visit the front page introduces itself, and the focused name field does not move', async () => {
@@ -52,9 +53,9 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.keyboard.press('ArrowDown')
     const shadows = () =>
       page.locator('[data-item]').evaluateAll((rows) => new Set(rows.map((row) => getComputedStyle(row).boxShadow)).size)
-    expect(await shadows()).toBe(2)
+    await expect.poll(shadows).toBe(2)
     await page.emulateMedia({ media: 'print' })
-    expect(await shadows()).toBe(1)
+    await expect.poll(shadows).toBe(1)
   })
 
   test('a printed list names the holder of each taken item', async () => {
@@ -69,12 +70,13 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     const box = page.getByRole('combobox', { name: 'Add an item', exact: true })
     const warning = page.getByText('already on the list', { exact: true })
     await box.fill('playing')
+    await frame(page)
     expect(await warning.count()).toBe(0)
     await box.fill(' playing  cards ')
     await warning.waitFor()
     await box.press('Enter')
     await expect.poll(() => texts(page)).toHaveLength(13)
-    expect(await warning.count()).toBe(0)
+    await expect.poll(() => warning.count()).toBe(0)
   })
 
   test('typing the text of a hidden done item offers to untick that item instead', async () => {
@@ -108,11 +110,12 @@ describe('common list interactions', { timeout: 60_000 }, () => {
       await opened.close()
     }
     await open(() => link.click())
+    await frame(page)
     expect(await page.getByRole('textbox', { name: /^Edit/ }).count()).toBe(0)
     await page.getByRole('checkbox', { name: 'Filter, see https://isle.example/pack.' }).press('m')
     await open(() => page.getByRole('menuitem', { name: 'Open link' }).click())
     await page.getByText('Filter, see').click({ position: { x: 5, y: 5 } })
-    expect(await page.getByRole('textbox', { name: /^Edit Filter/ }).inputValue()).toBe('Filter, see https://isle.example/pack.')
+    await expect.poll(() => page.getByRole('textbox', { name: /^Edit Filter/ }).inputValue()).toBe('Filter, see https://isle.example/pack.')
   })
 
   test.each([
@@ -175,7 +178,6 @@ describe('common list interactions', { timeout: 60_000 }, () => {
 
   test('dragging a row opens a gap at the drop position, and no row moves on the drop', async () => {
     const page = await openPage('state=list')
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     const tops = () =>
       page.evaluate(() => [...document.querySelectorAll('[data-item]:not(.dragged)')].map((row) => row.getBoundingClientRect().top))
     const grip = page.getByRole('button', { name: 'Move Water filter' })

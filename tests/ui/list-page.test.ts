@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item, ItemStatus } from '../../client/view.ts'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 60_000
 
@@ -98,7 +98,7 @@ describe('UI 7 keyboard', { timeout: TEST_MS }, () => {
       .waitFor()
     await page.keyboard.press('c')
     await page.getByRole('complementary', { name: 'Cluster' }).waitFor({ state: 'detached' })
-    expect(await checkbox('Water filter').evaluate((box) => box === document.activeElement)).toBe(true)
+    await expect.poll(() => checkbox('Water filter').evaluate((box) => box === document.activeElement)).toBe(true)
   })
 })
 
@@ -109,7 +109,7 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
     await expect.poll(() => checkbox('Water filter').isChecked()).toBe(true)
     await page.getByText('Playing cards').click({ position: { x: 2, y: 10 } })
     const field = page.getByRole('textbox', { name: 'Edit Playing cards' })
-    expect(await field.evaluate((area) => (area as HTMLTextAreaElement).selectionStart)).toBe(0)
+    await expect.poll(() => field.evaluate((area) => (area as HTMLTextAreaElement).selectionStart)).toBe(0)
   })
 
   test('dragging a row by its grip moves it, unless Escape cancels the drag', async () => {
@@ -127,7 +127,7 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
       await frames()
       expect((await texts())[0]).toBe(ending === 'drop' ? 'Water filter' : 'Tent, the big one')
     }
-    expect(await actions()).toEqual(['move'])
+    await expect.poll(actions).toEqual(['move'])
   })
 
   test('on a phone, the editing toolbar moves the item and the field keeps the focus', async () => {
@@ -161,6 +161,7 @@ describe('UI 7 mouse and touch', { timeout: TEST_MS }, () => {
 describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
   test('1: a remote insert does not move the row under the pointer', async () => {
     await open('state=list')
+    await animate(page)
     const under = () => page.evaluate(() => document.elementFromPoint(500, 400)?.closest<HTMLElement>('[data-item]')?.dataset['item'])
     await page.mouse.move(500, 400)
     const id = await under()
@@ -175,6 +176,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
     { scrolled: 80, meant: 'the row now under the pointer if the user has scrolled' },
   ])('1: a click that began before the rows moved edits $meant', async ({ scrolled }) => {
     await open('state=list')
+    await animate(page)
     const { under, edited } = await page.evaluate(async (scrolled) => {
       const framesOf = (): Promise<unknown> => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
       const itemOf = (id: string): Item => ({ id, text: id, revision: 1, done: false, standing: { is: 'agreed' } })
@@ -224,6 +226,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
 
   test('4: a row going from pending to agreed, or being hovered, causes no layout shift', async () => {
     await open('state=list&agree=never')
+    await animate(page)
     await page.evaluate(() => {
       const seen = { shift: 0 }
       Object.assign(window, { seen })
@@ -255,7 +258,7 @@ describe('UI 6 edits with an unknown outcome', { timeout: TEST_MS }, () => {
     await row.getByRole('button', { name: 'Send again' }).waitFor()
     await row.getByRole('button', { name: 'OK', exact: true }).click()
     await row.waitFor({ state: 'detached' })
-    expect(await actions()).toEqual(['send-again', 'dismiss-toast', 'dismiss'])
+    await expect.poll(actions).toEqual(['send-again', 'dismiss-toast', 'dismiss'])
   })
 })
 
@@ -273,7 +276,7 @@ describe('UI 12 accessible names', { timeout: TEST_MS }, () => {
     await checkbox('Water filter').hover()
     await page.getByRole('button', { name: 'Actions for Water filter' }).click()
     for (const name of ['Edit', 'Done', 'Move up', 'Move down', 'Move to top', 'Move to end', 'Delete']) {
-      expect(await page.getByRole('menuitem', { name, exact: true }).count()).toBe(1)
+      await expect.poll(() => page.getByRole('menuitem', { name, exact: true }).count()).toBe(1)
     }
     await page.getByRole('menuitem', { name: 'Move to top', exact: true }).click()
     await expect.poll(async () => (await texts())[0]).toBe('Water filter')
@@ -287,6 +290,6 @@ describe('UI 12 accessible names', { timeout: TEST_MS }, () => {
     await page.getByRole('textbox', { name: 'Name of the list' }).fill('Chess night')
     await page.keyboard.press('Enter')
     await page.getByRole('heading', { name: 'Chess night' }).waitFor()
-    expect(await page.title()).toBe('Chess night · Flotilla')
+    await expect.poll(() => page.title()).toBe('Chess night · Flotilla')
   })
 })

@@ -35,6 +35,6 @@ describe('remote moves in a list of several chunks', { timeout: 60_000 }, () => 
     await cdp.send('Input.insertText', { text: '日本' })
     await moved
     await page.keyboard.type('?')
-    expect(await typedIn(page)).toMatch(/XY日本\?Z$/)
+    await expect.poll(() => typedIn(page)).toMatch(/XY日本\?Z$/)
   })
 })

@@ -54,7 +54,7 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     // The arrow in reading direction opens the menu, and the opposite arrow closes it.
     await rows(page).first().press('ArrowLeft')
     await page.getByRole('menuitem', { name: 'تعديل' }).press('ArrowRight')
-    expect(await page.getByRole('menu').count()).toBe(0)
+    await expect.poll(() => page.getByRole('menu').count()).toBe(0)
     await rows(page).first().press('Enter')
     await page.keyboard.type('خبز و')
     await page.keyboard.press('Escape')
@@ -119,8 +119,11 @@ describe('UI 6 other languages', { timeout: 60_000 }, () => {
     await page.evaluate(() => window.fake.show(window.screens['list']!()))
     for (const key of ['m', 's', '?']) {
       await rows(page).first().press(key)
+      const opened = page.getByRole(key === 'm' ? 'menu' : 'dialog')
+      await opened.waitFor()
       await check(key)
       await page.keyboard.press('Escape')
+      await opened.waitFor({ state: 'detached' })
     }
     expect(Object.fromEntries(found)).toEqual({})
   })

@@ -1,7 +1,8 @@
 /** Behaviour on a phone, in the gallery: menus, long presses and the name prompt. */
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
+import { frame } from './long-gallery.ts'
 
 const openPage = galleryPages()
 const TEST_MS = 60_000
@@ -25,16 +26,17 @@ test(
   async () => {
     const page = await openPage('state=list', true)
     await page.getByRole('button', { name: 'List menu' }).tap()
-    expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
+    await expect.poll(() => menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
     await page.keyboard.press('Escape')
     await page.getByRole('checkbox', { name: 'Head torches' }).press('m')
-    expect(await menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
-    expect(await page.getByRole('menu').getByText('Head torches, one each', { exact: true }).isVisible()).toBe(true)
+    await expect.poll(() => menuOf(page)).toEqual({ edges: [0, 0, 0], isHigh: true, keys: 0 })
+    await expect.poll(() => page.getByRole('menu').getByText('Head torches, one each', { exact: true }).isVisible()).toBe(true)
   },
 )
 
 test('a long press lifts a row without moving anything else, and opens its menu on release', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)
+  await animate(page)
   const row = page.locator('[data-item]').filter({ hasText: 'Water filter' })
   const { x, y } = (await row.boundingBox())!
   const touch = await page.context().newCDPSession(page)
@@ -64,6 +66,7 @@ test('the name prompt is hidden while the user types, and dismissed when they ti
     page.evaluate(() => window.fake.actions.some((action) => action.do === 'dismiss-notice' && action.notice === 'opened'))
   const box = page.getByRole('combobox', { name: 'Add an item' })
   await box.fill('Matches')
+  await frame(page)
   expect(await question.count()).toBe(0)
   await box.press('Enter')
   expect(await answered()).toBe(false)
@@ -73,27 +76,29 @@ test('the name prompt is hidden while the user types, and dismissed when they ti
   await box.fill('')
   await question.waitFor()
   await page.getByRole('checkbox', { name: 'Water filter' }).check()
-  expect(await answered()).toBe(true)
+  await expect.poll(answered).toBe(true)
 })
 
 test('the list menu has the common actions, and its Settings submenu switches the theme', { timeout: TEST_MS }, async () => {
   const page = await openPage('state=list', true)
   await page.getByRole('button', { name: 'List menu' }).tap()
   const entries = page.locator('[role^=menuitem]')
-  expect(await entries.allInnerTexts()).toEqual([
-    'Search',
-    'Undo',
-    'Hide 4 done',
-    'Untick 4 done',
-    'Delete 4 done',
-    'Sort A to Z',
-    'Copy as text',
-    'Import…',
-    'More…',
-    'Settings…',
-  ])
+  await expect
+    .poll(() => entries.allInnerTexts())
+    .toEqual([
+      'Search',
+      'Undo',
+      'Hide 4 done',
+      'Untick 4 done',
+      'Delete 4 done',
+      'Sort A to Z',
+      'Copy as text',
+      'Import…',
+      'More…',
+      'Settings…',
+    ])
   await page.getByRole('menuitem', { name: 'Settings' }).tap()
   await page.getByRole('menu', { name: 'Settings' }).getByRole('menuitemradio', { name: 'Dark' }).tap()
-  expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark')
-  expect(await entries.count()).toBe(0)
+  await expect.poll(() => page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark')
+  await expect.poll(() => entries.count()).toBe(0)
 })

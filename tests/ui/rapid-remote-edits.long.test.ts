@@ -3,11 +3,11 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { Item } from '../../client/view.ts'
 import { FIELDS } from './fields.ts'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 60_000
 const EVERY_MS = 20
-const WORDS = ' and whatever else somebody thinks of while the others are busy'
+const WORDS = ' and whatever else we need'
 
 const openPage = galleryPages()
 
@@ -93,6 +93,7 @@ describe('under fifty remote edits a second', { timeout: TEST_MS }, () => {
 
   test('the row under the pointer stays in place during rapid remote edits', async () => {
     const page = await openPage('many=200')
+    await animate(page)
     await page.evaluate(() => window.scrollTo({ top: 3_000, behavior: 'instant' }))
     await page.mouse.move(500, 400)
     const text = await page.evaluate(() => document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.innerText.trim())

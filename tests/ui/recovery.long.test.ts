@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import type { ShownConflict } from '../../client/view.ts'
 import { galleryPages } from './gallery-pages.ts'
+import { frame } from './long-gallery.ts'
 
 const openPage = galleryPages()
 const actions = (page: Page) => page.evaluate(() => window.fake.actions.filter(({ do: what }) => what !== 'panel'))
@@ -17,12 +18,12 @@ describe('UI 5 a tab without a majority', { timeout: 60_000 }, () => {
     const page = await openPage('state=alone')
     const copy = page.getByRole('main').getByText(/^Your copy from yesterday\. Ben may have newer changes; open the list at/)
     await copy.waitFor()
-    expect(await copy.locator('bdi[translate=no]').textContent()).toBe('Ben')
+    await expect.poll(() => copy.locator('bdi[translate=no]').textContent()).toBe('Ben')
     await page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
     await page.getByText('2 wait for Ben', { exact: true }).waitFor()
     expect(await page.locator('.notice').count()).toBe(0)
     expect(await page.getByRole('alert').textContent()).toBe('')
-    expect(await page.getByText('waits for Ben', { exact: true }).count()).toBe(2)
+    await expect.poll(() => page.getByText('waits for Ben', { exact: true }).count()).toBe(2)
   })
 
   test('a tab with peers but no majority shows the waiting notice instead of the "Your copy" line', async () => {
@@ -87,7 +88,7 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
     await expect.poll(() => row.getByRole('checkbox').evaluate((box) => box === document.activeElement)).toBe(true)
     await row.getByRole('button', { name: 'Use my version' }).tap()
     await page.getByRole('checkbox', { name: 'Oat milk, barista', exact: true }).waitFor()
-    expect(await actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
   })
 
   test('every kind of conflict has its own text, and dismissing it leaves the list unchanged', async () => {
@@ -127,7 +128,7 @@ describe('UI 5 while you were away', { timeout: 60_000 }, () => {
     const page = await openPage('state=back&seen=86400000')
     await page.clock.install()
     await page.getByRole('button', { name: line }).waitFor()
-    expect(await edges(page)).toBe(5)
+    await expect.poll(() => edges(page)).toBe(5)
     const lantern = page.getByRole('checkbox', { name: 'Lantern', exact: true })
     expect(await page.locator(`[id="${await lantern.getAttribute('aria-describedby')}"]`).textContent()).toBe('Ben added this')
     await page.reload()
@@ -147,6 +148,7 @@ describe('UI 5 while you were away', { timeout: 60_000 }, () => {
   test('changed items are not marked after an absence of only 30 seconds', async () => {
     const page = await openPage('state=back&seen=30000')
     await page.getByRole('checkbox', { name: 'Lantern', exact: true }).waitFor()
+    await frame(page)
     expect(await edges(page)).toBe(0)
   })
 })

@@ -1,6 +1,7 @@
 /** Layout around the rows: at most one remark per row, the stacking of the add field, text alignment in any script, and focus keys. */
 import { expect, test } from 'vitest'
 import { galleryPages } from './gallery-pages.ts'
+import { frame } from './long-gallery.ts'
 
 const openPage = galleryPages()
 const TEST_MS = 60_000
@@ -11,6 +12,7 @@ test('a row shows at most one remark, even while hovered', { timeout: TEST_MS },
   let remarks = 0
   for (const state of ['alone', 'late', 'taken', 'typing', 'back']) {
     await page.evaluate((state) => window.fake.show(window.screens[state]!()), state)
+    await frame(page)
     for (const row of await page.locator('[data-item]').all()) {
       await row.hover()
       const said = await row.evaluate((row) => {
@@ -84,7 +86,7 @@ test(
     const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? null)
     const last = await page.locator('[data-item] input').last().getAttribute('aria-label')
     await page.getByRole('combobox', { name: 'Add an item' }).press('Escape')
-    expect(await focused()).toBe(last)
+    await expect.poll(focused).toBe(last)
     await page.keyboard.press('ArrowUp')
     const before = await focused()
     expect([null, last]).not.toContain(before)

@@ -1,7 +1,7 @@
 /** Taking items by pointer, by key, from the menu and from a phone's editing toolbar, and losing a race for an item. */
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { galleryPages } from './gallery-pages.ts'
+import { animate, galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -19,17 +19,18 @@ const described = (page: Page, name: string) =>
 describe('UI 5 taking items', { timeout: 60_000 }, () => {
   test("the take button takes an item and the user's flag gives it back, without moving any text", async () => {
     const page = await openPage('state=list')
+    await animate(page)
     const places = () =>
       page.locator('[data-item] .text').evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
     const before = await places()
     await page.getByRole('checkbox', { name: 'Water filter' }).hover()
     await button(page, 'I’m on it: Water filter').click()
     await button(page, 'Unassign: Water filter').waitFor()
-    expect(await described(page, 'Water filter')).toContain('You’re on it')
+    await expect.poll(() => described(page, 'Water filter')).toContain('You’re on it')
     expect(await places()).toEqual(before)
     await button(page, 'Unassign: Water filter').click()
     await expect.poll(() => described(page, 'Water filter')).not.toContain('You’re on it')
-    expect(await actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
+    await expect.poll(() => actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
   })
 
   test("T takes or gives back an item, and asks before taking over another user's", async () => {
@@ -42,7 +43,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     await page.getByText('Ben is on “Tent, the big one”').first().waitFor()
     expect(await actions(page)).toEqual(asked)
     await button(page, 'Take over').click()
-    expect(await actions(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
+    await expect.poll(() => actions(page)).toEqual([...asked, take('s1.1', 'Ben.1')])
   })
 
   test('a user who loses a race for an item sees and hears who was first, until pressing OK', async () => {
@@ -63,7 +64,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
       .getByText(/Ben. is on it$/)
       .waitFor()
     await page.getByRole('menuitem', { name: 'Take over' }).click()
-    expect(await actions(page)).toEqual([take('s1.1', 'Ben.1')])
+    await expect.poll(() => actions(page)).toEqual([take('s1.1', 'Ben.1')])
   })
 
   test('on a phone, the editing toolbar can take an item', async () => {
@@ -71,7 +72,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     await page.locator('[data-item="s1.8"] .text').click()
     await page.getByRole('toolbar').getByRole('button', { name: 'I’m on it: Coffee, the good one' }).click()
     await page.getByRole('toolbar').getByRole('button', { name: 'Unassign: Coffee, the good one' }).waitFor()
-    expect(await actions(page)).toEqual([take('s1.8')])
+    await expect.poll(() => actions(page)).toEqual([take('s1.8')])
   })
 
   test('no control offers to take an item while a member runs an older build', async () => {

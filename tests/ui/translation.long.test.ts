@@ -1,10 +1,13 @@
 /** Browser translation must not break rendering: a translated page keeps showing the same content as an untranslated one. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { animate } from './gallery-pages.ts'
 import { Gallery } from './gallery-site.ts'
+import { frame } from './long-gallery.ts'
 import { showOriginal, translate, type TranslatorMode } from './translator.ts'
 
 const TEST_MS = 120_000
+const MODES: readonly TranslatorMode[] = ['replaces', 'wraps', 'beside']
 let gallery: Gallery
 beforeAll(async () => {
   gallery = await Gallery.serve()
@@ -18,45 +21,43 @@ const pageText = (page: Page) =>
     return document.body.innerText.replaceAll(/[‹›]/g, '').replaceAll(/\s+/g, ' ')
   })
 
-/** Runs the same actions on an untranslated and a translated page, and compares their text. */
-class PagePair {
-  readonly #pages: readonly [Page, Page]
+/** Runs the same actions on an untranslated page and on one page for each translator mode, and compares their text. */
+class PageGroup {
+  readonly original: Page
+  readonly translated: readonly Page[]
   readonly #errors: string[]
 
-  private constructor(pages: readonly [Page, Page], errors: string[]) {
-    this.#pages = pages
+  private constructor(original: Page, translated: readonly Page[], errors: string[]) {
+    this.original = original
+    this.translated = translated
     this.#errors = errors
   }
 
-  static async open(query: string, mode: TranslatorMode): Promise<PagePair> {
+  static async open(query: string): Promise<PageGroup> {
     const errors: string[] = []
     const open = () => gallery.open(query, false, (error) => errors.push(error))
-    const pages = [await open(), await open()] as const
-    await pages[1].evaluate(translate, mode)
-    return new PagePair(pages, errors)
+    const original = await open()
+    const translated: Page[] = []
+    for (const mode of MODES) {
+      const page = await open()
+      await page.evaluate(translate, mode)
+      translated.push(page)
+    }
+    return new PageGroup(original, translated, errors)
   }
 
-  async both(act: (page: Page) => Promise<unknown>): Promise<void> {
-    for (const page of this.#pages) await act(page)
-    await this.saysTheSame()
+  async each(act: (page: Page) => Promise<unknown>): Promise<void> {
+    await Promise.all([this.original, ...this.translated].map((page) => act(page).then(() => frame(page))))
+    await expect.poll(() => this.#differences(), { timeout: 10_000 }).toEqual([])
   }
 
-  async saysTheSame(): Promise<void> {
-    await expect
-      .poll(async () => (await pageText(this.#pages[1])) === (await pageText(this.#pages[0])), { timeout: 10_000 })
-      .toBe(true)
-      .catch(async () => {
-        expect(await pageText(this.#pages[1])).toBe(await pageText(this.#pages[0]))
-      })
-  }
-
-  /** The number of translated text nodes. */
-  translations(): Promise<number> {
-    return this.#pages[1].evaluate(() => document.body.innerText.split('‹').length - 1)
+  async #differences(): Promise<readonly object[]> {
+    const [expected, ...texts] = await Promise.all([this.original, ...this.translated].map(pageText))
+    return texts.map((text, at) => ({ mode: MODES[at], text, expected })).filter(({ text }) => text !== expected)
   }
 
   async close(): Promise<void> {
-    for (const page of this.#pages) await page.close()
+    for (const page of [this.original, ...this.translated]) await page.close()
     expect(this.#errors).toEqual([])
   }
 }
@@ -70,42 +71,38 @@ const remote = (page: Page, text: string, change: { readonly text?: string; read
     [text, change] as const,
   )
 
-describe.each(['replaces', 'wraps', 'beside'] as const)('a translator in mode "%s"', { timeout: TEST_MS }, (mode) => {
+describe('in each translator mode', { timeout: TEST_MS }, () => {
   test('a translated page shows the same text as an untranslated one in every state', async () => {
-    const pair = await PagePair.open('state=list', mode)
-    const states = await gallery
-      .open('state=list', false, () => {})
-      .then(async (page) => {
-        const names = await page.evaluate(() => Object.keys(window.screens))
-        await page.close()
-        return names
-      })
+    const pages = await PageGroup.open('state=list')
+    const states = await pages.original.evaluate(() => Object.keys(window.screens))
     for (const state of states) {
-      await pair.both((page) => page.evaluate((state) => window.fake.show(window.screens[state]!()), state))
+      await pages.each((page) => page.evaluate((state) => window.fake.show(window.screens[state]!()), state))
     }
-    expect(await pair.translations()).toBeGreaterThan(5)
-    await pair.close()
+    for (const page of pages.translated) expect(await page.evaluate(() => document.body.innerText.split('‹').length - 1)).toBeGreaterThan(5)
+    await pages.close()
   })
 
   test('a translated page stays up to date through remote edits, deletes, undo, menus and search', async () => {
-    const pair = await PagePair.open('state=list', mode)
-    await pair.both((page) => remote(page, 'Water filter', { text: 'Butter' }))
-    await pair.both((page) => page.evaluate(showOriginal))
-    await pair.both((page) => remote(page, 'Butter', { done: true }))
-    await pair.both((page) => remote(page, 'Playing cards', null))
-    await pair.both((page) => page.getByRole('checkbox', { name: 'Tent, the big one' }).press('Delete'))
-    await pair.both((page) => page.getByRole('checkbox', { name: 'Coffee, the good one' }).press('Delete'))
-    await pair.both((page) => page.locator('.toast button').click())
-    await pair.both((page) => page.getByRole('button', { name: 'List menu' }).click())
-    await pair.both((page) => page.keyboard.press('Escape'))
-    await pair.both((page) => page.keyboard.press('/'))
-    for (const letter of 'rope') await pair.both((page) => page.keyboard.type(letter))
-    await pair.both((page) => page.keyboard.press('Escape'))
+    const pages = await PageGroup.open('state=list')
+    // A deleted row fades out as a clone, which the translator sees too.
+    await pages.each(animate)
+    await pages.each((page) => remote(page, 'Water filter', { text: 'Butter' }))
+    await pages.each((page) => page.evaluate(showOriginal))
+    await pages.each((page) => remote(page, 'Butter', { done: true }))
+    await pages.each((page) => remote(page, 'Playing cards', null))
+    await pages.each((page) => page.getByRole('checkbox', { name: 'Tent, the big one' }).press('Delete'))
+    await pages.each((page) => page.getByRole('checkbox', { name: 'Coffee, the good one' }).press('Delete'))
+    await pages.each((page) => page.locator('.toast button').click())
+    await pages.each((page) => page.getByRole('button', { name: 'List menu' }).click())
+    await pages.each((page) => page.keyboard.press('Escape'))
+    await pages.each((page) => page.keyboard.press('/'))
+    for (const letter of 'rope') await pages.each((page) => page.keyboard.type(letter))
+    await pages.each((page) => page.keyboard.press('Escape'))
     // Look inside the list only: a removed row is briefly rendered outside it.
-    await pair.both((page) => page.getByRole('list', { name: 'Items' }).getByText('Butter').click())
-    await pair.both((page) => page.keyboard.type(' and bread\n'))
-    await pair.both((page) => page.keyboard.press('Escape'))
-    await pair.close()
+    await pages.each((page) => page.getByRole('list', { name: 'Items' }).getByText('Butter').click())
+    await pages.each((page) => page.keyboard.type(' and bread\n'))
+    await pages.each((page) => page.keyboard.press('Escape'))
+    await pages.close()
   })
 })
 
