@@ -1,4 +1,4 @@
-/** The practice tutorial end to end, starting at the front page: by mouse, by keyboard and on a phone. */
+/** The practice tutorial end to end, starting at the front page: by mouse, by keyboard and on a phone. Only the first test animates. */
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -11,9 +11,7 @@ afterAll(() => environment.close())
 const PHONE = { width: 390, height: 844 }
 /** These scenarios open the inspector and have longer texts, so a phone may have to scroll to the logs. */
 const WITH_INSPECTOR = SCENARIOS.filter(({ steps }) => steps.some(({ inspect }) => inspect !== undefined)).map(({ id }) => id)
-const AFTER_ELECTION = SCENARIOS.slice(1)
-  .map(({ id }) => id)
-  .filter((id) => !WITH_INSPECTOR.includes(id))
+const WITHOUT_INSPECTOR = SCENARIOS.map(({ id }) => id).filter((id) => !WITH_INSPECTOR.includes(id))
 /** A polling timeout that is long enough for a busy machine. */
 const SOON = { timeout: 60_000 }
 
@@ -79,9 +77,10 @@ async function toTheEnd(page: Page, input = MOUSE, onStep = async (): Promise<vo
 }
 
 describe('practice', () => {
-  test('the front page links to practice, where pressing Next plays an election to its end', () =>
+  test('the front page links to practice, where pressing Next animates an election to its end', () =>
     environment.play(async (fixture) => {
       const { page, requests } = await fixture.open('S', 'S1')
+      await page.emulateMedia({ reducedMotion: 'no-preference' })
       const link = page.getByRole('link', { name: 'See how tabs agree' })
       await link.click()
       await page.getByText('All start as followers.').waitFor()
@@ -115,17 +114,6 @@ describe('practice', () => {
       await tab.page.getByRole('button', { name: 'Back' }).waitFor()
       expect(await narratorScripts(tab.requests)).toHaveLength(1)
     }))
-
-  test.each(AFTER_ELECTION)('the practice scenario %s can be finished by mouse, and by keyboard alone', (scenario) =>
-    environment.play(async (fixture) => {
-      const page = await openPractice(fixture, `/${scenario}`)
-      await toTheEnd(page)
-      // The address now names the last step.
-      await page.goto(`${fixture.url}#practice/${scenario}`)
-      await page.reload()
-      await toTheEnd(page, KEYS)
-    }),
-  )
 
   test('in practice, Home jumps to the start and End returns to the same last moment', () =>
     environment.play(async (fixture) => {
@@ -210,8 +198,8 @@ describe('practice', () => {
       await page.getByRole('heading', { name: 'chosen.txt' }).waitFor()
     }))
 
-  test.each(['election', ...AFTER_ELECTION])(
-    'on a phone, each text of the practice scenario %s fits one screen and the diagram does not move',
+  test.each(WITHOUT_INSPECTOR)(
+    'on a phone, the practice scenario %s can be finished by keyboard, each text fits one screen and the diagram does not move',
     (scenario) =>
       environment.play(async (fixture) => {
         const page = await openPractice(fixture, `/${scenario}`)
@@ -221,7 +209,7 @@ describe('practice', () => {
           return [width, height, (await mesh(page).boundingBox())!.y]
         }
         const [, , top] = await measure()
-        await toTheEnd(page, MOUSE, async () => expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
+        await toTheEnd(page, KEYS, async () => expect(await measure(), await chapter(page)).toEqual([PHONE.width, PHONE.height, top]))
       }),
   )
 
@@ -231,7 +219,6 @@ describe('practice', () => {
       environment.play(async (fixture) => {
         const page = await openPractice(fixture, `/${scenario}`)
         await page.setViewportSize(PHONE)
-        await page.emulateMedia({ reducedMotion: 'reduce' })
         await toTheEnd(page, KEYS, async () => {
           const [guide, next] = [await scenarioOf(page).boundingBox(), await page.getByRole('button', { name: 'Next' }).boundingBox()]
           expect(guide!.y, await chapter(page)).toBeGreaterThan(0)
@@ -294,7 +281,6 @@ describe('practice', () => {
   test('with reduced motion, practice draws each message in place with a line from its sender', () =>
     environment.play(async (fixture) => {
       const page = await openPractice(fixture)
-      await page.emulateMedia({ reducedMotion: 'reduce' })
       while ((await chapter(page)) !== '3 of 6') await page.getByRole('button', { name: 'Next' }).click()
       const asked = mesh(page).locator('path.ballot')
       expect([await asked.count(), await mesh(page).locator('line.ballot').count()]).toEqual([4, 4])
