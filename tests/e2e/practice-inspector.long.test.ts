@@ -22,7 +22,6 @@ async function violations(page: Page): Promise<unknown> {
 test('in practice, the inspector shows a message selected by pointer or keyboard, and follows a selected node', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     const next = page.getByRole('button', { name: 'Next' })
     const request = page.locator('path.ballot').first()
     while ((await request.count()) === 0) await next.click()
@@ -57,7 +56,7 @@ test('in the cluster panel, the inspector shows real tabs and their messages, an
     const { page } = tab!
     await tab!.cluster.click()
     await page.locator('button[data-role=leader]').click()
-    expect(await textOf(page)).toMatch(/Leader currentTerm \d+/)
+    await expect.poll(() => textOf(page)).toMatch(/Leader currentTerm \d+/)
     expect(await textOf(page)).not.toContain('lastApplied')
     await tab!.add('Rope')
     await page.getByRole('status', { name: 'Now' }).getByText('Rope').first().waitFor()
@@ -67,7 +66,8 @@ test('in the cluster panel, the inspector shows real tabs and their messages, an
       .getByRole('button', { name: /^AppendEntries / })
       .first()
       .click()
-    expect(await textOf(page)).toMatch(/term \d+ .*prevLogIndex \d+/)
+    await expect.poll(() => textOf(page)).toMatch(/term \d+ .*prevLogIndex \d+/)
     await page.keyboard.press('Escape')
-    expect([await inspectorOf(page).count(), await page.getByRole('complementary', { name: 'Cluster' }).count()]).toEqual([0, 1])
+    await inspectorOf(page).waitFor({ state: 'detached' })
+    expect(await page.getByRole('complementary', { name: 'Cluster' }).count()).toBe(1)
   }))

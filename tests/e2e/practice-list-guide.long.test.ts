@@ -6,9 +6,9 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-/** Presses Next until "Create a practice list" appears, and presses that. */
+/** Opens the last step of practice, presses Next until "Create a practice list" appears, and presses that. */
 async function finishPractice(scenario: Scenario): Promise<Tab> {
-  const tab = await scenario.open('S', 'S1', `${scenario.url}#practice/kept-list`)
+  const tab = await scenario.open('S', 'S1', `${scenario.url}#practice/kept-list/99`)
   const begin = tab.page.getByRole('button', { name: 'Create a practice list' })
   await tab.page.getByRole('button', { name: 'Next' }).waitFor()
   for (let presses = 0; presses < 60 && !(await begin.isVisible()); presses++) {
@@ -37,6 +37,7 @@ test('the practice list guides the user to open five tabs and close the leader, 
       await tab.cluster.click()
       await tab.notice('Close the tab that leads').waitFor()
     }
+    await scenario.settled(tabs)
     const leader = await scenario.leader(tabs)
     await leader.notice('It is this one').waitFor()
     await leader.close()

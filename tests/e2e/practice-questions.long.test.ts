@@ -8,6 +8,8 @@ afterAll(() => environment.close())
 test('a link opens a step of practice, its question is answered by keyboard, and the address follows without new history entries', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice/leader-gone/4`)
+    // With animation, an answer plays on to its outcome instead of jumping there.
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
     const guide = page.getByRole('region', { name: 'Scenario' })
     const historyLength = (): Promise<number> => page.evaluate(() => history.length)
     await guide.getByText('4 of 5').waitFor()

@@ -11,6 +11,7 @@ const next = (page: Page): Promise<void> => page.getByRole('button', { name: 'Ne
 test('animating messages in practice changes no accessible text or label more than a few times', () =>
   environment.play(async (scenario) => {
     const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.getByText('All start as followers').waitFor()
     // The focus must be on the element that directly contains the text. For an enclosing paragraph, Orca reads only "blank".
     expect(await page.evaluate(() => document.activeElement?.firstChild?.nodeValue)).toMatch(/^Each boat is a tab/)
