@@ -43,6 +43,7 @@ describe('texts about other members', () => {
       // Make Ben the leader: the leader of two would continue alone, whereas the follower waits.
       await ana!.reload()
       await scenario.until('Ben leads', async () => (await ben!.status())?.role === 'leader' && (await ana!.status())?.majority === true)
+      await scenario.settled([ana!, ben!])
       await ben!.crash()
       await ana!.page.getByText('Ben may have newer changes').first().waitFor()
       await ana!.reload()
@@ -69,14 +70,18 @@ describe('texts about other members', () => {
       expect(await forgetDialogText(tab, 'Own things')).toContain('Nobody else has it: it will be deleted for good.')
     }))
 
-  test('a user who was away for an hour sees a summary of the changes since then', () =>
+  test("an item's menu says how many tabs store it, and a user who was away for an hour sees a summary of the changes since then", () =>
     environment.play(async (scenario) => {
-      const [ana, ben] = await scenario.cluster(['C', 'D'], 'Picnic')
+      const [ana, ben] = await scenario.cluster(['A', 'B'], 'Picnic')
       const { link } = ben!
       await ana!.add('Blanket')
       await scenario.agree()
+      await ana!.row('Blanket').hover()
+      await ana!.page.getByRole('button', { name: 'Actions for Blanket' }).click()
+      await ana!.page.getByText(/^Agreed\. Stored in (\d) of \1 tabs?\.$/).waitFor()
+      await ana!.page.keyboard.press('Escape')
       await ben!.close()
-      const front = await scenario.open('D', 'D3')
+      const front = await scenario.open('B', 'B3')
       await front.page.evaluate(() => {
         for (const key of Object.keys(localStorage).filter((key) => key.startsWith('flotilla-seen:')))
           localStorage.setItem(key, String(Date.now() - 60 * 60_000))
@@ -84,7 +89,7 @@ describe('texts about other members', () => {
       for (const text of ['Cups', 'Bread']) await ana!.add(text)
       await ana!.check('Blanket')
       await scenario.agree([ana!])
-      const again = await scenario.open('D', 'D4', link)
+      const again = await scenario.open('B', 'B4', link)
       await again.page.getByRole('button', { name: /^Since .*: \S+ added 2 and finished 1$/ }).waitFor()
       await again
         .row('Cups')

@@ -1,4 +1,4 @@
-/** Saves a screenshot of each main state of the page to artefacts/screens, for manual review. */
+/** Saves a screenshot of each main state of the real page to artefacts/screens, for manual review. Only `npm run pictures` runs it. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -33,7 +33,7 @@ async function shootAll(tab: Tab, name: string): Promise<void> {
   await tab.page.setViewportSize(DESKTOP)
 }
 
-describe('screenshots', () => {
+describe.runIf(process.env['npm_lifecycle_event'] === 'pictures')('screenshots', () => {
   test('the front page, the list, the cluster panel and the sheets render and fit the window', () =>
     environment.play(async (scenario) => {
       const tab = await scenario.open('S', 'S1')
