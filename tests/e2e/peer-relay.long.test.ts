@@ -14,9 +14,10 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
     await follower!.part([leader])
     const { tab: id } = (await leader.status())!
     await follower!.cluster.click()
-    const over = follower!.page.getByRole('row').filter({ hasText: /Leader, via (?!the server)/ })
+    // The row may name any role: leadership can move at any time (L11), and the parted tabs still need their relay.
+    const over = follower!.page.getByRole('row').filter({ hasText: /, via (?!the server)/ })
     await over.waitFor()
-    for (const tab of tabs) await tab.add(`by ${tab.name}`)
+    for (const tab of [follower!, leader, third!]) await tab.add(`by ${tab.name}`)
     expect(await scenario.agree()).toHaveLength(3)
     expect((await follower!.status())!.peers.map(({ tab }) => tab)).toContain(id)
 
@@ -24,6 +25,7 @@ test('N7: a follower that cannot reach its leader directly edits through a relay
     for (const tab of [follower!, third!]) await tab.cut([leader])
     await scenario.until('the leader has no peers left', async () => (await leader.status())!.peers.length === 0)
     for (const tab of [follower!, third!]) await tab.heal()
+    await scenario.settled(tabs)
     await over.waitFor({ state: 'detached' })
     await leader.add('straight again')
     expect(await scenario.agree()).toHaveLength(4)
@@ -40,6 +42,7 @@ test('N9: tabs of one browser agree without a network and without a signaling se
     for (const tab of tabs) await tab.add(`by ${tab.name}`)
     expect(await scenario.agree()).toHaveLength(3)
     expect((await scenario.statuses(tabs)).map(({ signaling }) => signaling)).toEqual(['down', 'down', 'down'])
+    await scenario.settled(tabs)
     await tabs[0]!.crash()
     await tabs[1]!.add('after a crash')
     expect(await scenario.agree()).toHaveLength(4)
