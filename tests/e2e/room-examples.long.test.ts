@@ -27,12 +27,13 @@ const OLD_BUZZER = `<link rel="icon" href="data:,"><script type="module">
   document.title = 'Stored'
 </script>`
 
-/** Serves the built site with two more pages: the old buzzer, and one whose countdown outlasts any test. */
+/** Serves the built site with three more buzzers: the old one, one with a short countdown, and one whose countdown outlasts any test. */
 async function serve(): Promise<Site> {
   const dist = mkdtempSync(join(tmpdir(), 'flotilla-examples-'))
   cpSync(await builtPage(), dist, { recursive: true })
   const buzzer = readFileSync(join(dist, 'examples/buzzer.html'), 'utf8')
   writeFileSync(join(dist, 'examples/slow-buzzer.html'), buzzer.replace('20_000', '600_000'))
+  writeFileSync(join(dist, 'examples/quick-buzzer.html'), buzzer.replace('20_000', '4_000'))
   writeFileSync(join(dist, 'examples/old-buzzer.html'), OLD_BUZZER)
   const server = await startServer({ port: 0, stun: 0, dist })
   return { url: `http://localhost:${server.port}/`, close: () => server.close().finally(() => rmSync(dist, { recursive: true })) }
@@ -116,10 +117,14 @@ test('an example copies its link, and its QR code has the address that a phone c
 })
 
 test('buzzer example: a right answer gives one point, and players with the same name have their own points', async () => {
-  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
+  const [ada, ben] = await openInTwoBrowsers('slow-buzzer.html')
   for (const page of [ada, ben]) await page.getByLabel('Your name').fill('constructor')
   for (const [asker, player] of [[ada, ben] as const, [ben, ada] as const]) {
     await ask(asker, asker === ada ? 'What floats?' : 'What sinks?')
+    await player
+      .getByRole('timer')
+      .getByText(/^\d+ s$/)
+      .waitFor()
     await button(player, 'Buzz').click()
     await reads(player, 'You were first')
     await button(asker, 'The answer is right').waitFor()
@@ -131,12 +136,9 @@ test('buzzer example: a right answer gives one point, and players with the same 
 })
 
 test('buzzer example: the countdown ends and the quiz continues after the user who asked closes their tab', async () => {
-  const [ada, ben] = await openInTwoBrowsers('buzzer.html')
+  const [ada, ben] = await openInTwoBrowsers('quick-buzzer.html')
   await ask(ada, 'What floats?')
-  await ben
-    .getByRole('timer')
-    .getByText(/^\d+ s$/)
-    .waitFor()
+  await ben.getByRole('heading', { name: 'What floats?' }).waitFor()
   await ada.close()
   await reads(ben, 'Time is up.')
   await ask(ben, 'What sinks?')
@@ -173,7 +175,7 @@ test('buzzer example: a room stored by version 1 keeps its points', async () => 
   await expect.poll(() => page.title()).toBe('Stored')
   await page.goto(page.url().replace('old-buzzer', 'buzzer'))
   await ask(page, 'What sinks?')
-  expect(await listed(page, 'Points')).toEqual(['Ben: 2'])
+  await expect.poll(() => listed(page, 'Points')).toEqual(['Ben: 2'])
 })
 
 test("four in a row example: a move counts although the other player's tab closes at the same moment, and the winning line is marked", async () => {
