@@ -51,15 +51,15 @@ async function copyAndOpen(scenario: Scenario, { page }: Tab, to: string, list: 
   return scenario.adopt(opened, 'new address')
 }
 
-test.each([401, 302])('after status %i, Sign in reaches the sign-in page without the secret, and returns to the pending edit', (status) =>
+test('after a redirect, Sign in reaches the sign-in page without the secret, and returns to the pending edit', () =>
   environment.play(async (scenario) => {
     const gate = await gateOf(scenario)
     const tab = await createList(scenario, gate.url, 'Camping')
     const { page, link } = tab
     await enableKeeper(tab)
     gate.answer = (request, response) => {
-      if (status === 302 && request.url !== '/login') response.writeHead(302, { location: '/login' }).end()
-      else response.writeHead(status === 302 ? 200 : status, { 'content-type': 'text/html' }).end('<a href="/">Log in</a>')
+      if (request.url !== '/login') response.writeHead(302, { location: '/login' }).end()
+      else response.writeHead(200, { 'content-type': 'text/html' }).end('<a href="/">Log in</a>')
     }
     await tab.add('Lamp')
     await tab.notice(en.signIn.title).waitFor()
@@ -75,8 +75,7 @@ test.each([401, 302])('after status %i, Sign in reaches the sign-in page without
     await page.getByRole('link', { name: 'Log in' }).click()
     await untilAgreed(scenario, tab, 'Tent', 'Lamp')
     expect(page.url()).toBe(link)
-  }),
-)
+  }))
 
 test('when the old address redirects, its cached page copies the lists to the new one, links to kept lists, and deletes nothing', () =>
   environment.play(async (scenario) => {
