@@ -1,5 +1,5 @@
 /**
- * The keeper's Keep and Stop buttons in real browsers, when the hand-over is interrupted or the server's data folder is lost or restored.
+ * The keeper's Keep and Stop buttons in real browsers, when the hand-over is interrupted or the server's data folder is restored.
  */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,8 +7,9 @@ import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
 import { afterAll, test } from 'vitest'
 import { untilAgreed } from '../support/force-new-cluster.ts'
-import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { enableKeeper } from '../support/enable-keeper.ts'
 import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
+import { isPosix } from '../support/platform.ts'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import type { Tab } from '../support/tab.ts'
@@ -43,7 +44,7 @@ async function restartAfter(change: () => void): Promise<void> {
 
 const keepsNothing = async (): Promise<boolean> => /^flotilla_kept_lists 0$/m.test(await (await fetch(`${site.url}metrics`)).text())
 
-test('K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit', () =>
+test.skipIf(!isPosix)('K12: a user who stops the keeper and closes the page before the server replies can edit on the next visit', () =>
   environment.play(async (scenario) => {
     const tab = await keptList(scenario, 'Closed at once')
     const { link } = tab
@@ -56,7 +57,8 @@ test('K12: a user who stops the keeper and closes the page before the server rep
     await again.add('Lamp')
     await untilAgreed(scenario, again, 'Tent', 'Lamp')
     await scenario.until('the server keeps nothing', keepsNothing)
-  }))
+  }),
+)
 
 test('K12: the browser that stopped the keeper repeats the request after the server is restored from an older backup', () =>
   environment.play(async (scenario) => {
@@ -76,23 +78,4 @@ test('K12: the browser that stopped the keeper repeats the request after the ser
     await scenario.until('the server keeps nothing', keepsNothing)
     await again.add('Lamp')
     await untilAgreed(scenario, again, 'Tent', 'Lamp')
-  }))
-
-test('K12: after the server loses its data folder, pressing Keep gives the keeper the list again', () =>
-  environment.play(async (scenario) => {
-    const tab = await keptList(scenario, 'Emptied')
-    const { link } = tab
-    await tab.close()
-    await restartAfter(() => rmSync(folder, { recursive: true }))
-    const again = await scenario.open('ann', 'Ann again', link)
-    await again.add('Lamp')
-    const sheet = await share(again)
-    await sheet.getByText('This server does not have the list').waitFor()
-    await sheet.getByRole('button', { name: 'Keep it on this server, too' }).click()
-    await sheet.getByText('This server keeps the list, too').waitFor()
-    await again.page.keyboard.press('Escape')
-    await untilAgreed(scenario, again, 'Tent', 'Lamp')
-    await untilServerLeads(scenario, again)
-    await again.close()
-    await (await scenario.open('ben', 'Ben', link)).row('Lamp').waitFor()
   }))

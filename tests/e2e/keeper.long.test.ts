@@ -1,6 +1,10 @@
 /** In real browsers, a list with a keeper stays available while no tab has it open. */
 import { afterAll, test } from 'vitest'
 import { keeperAlone } from '../support/availability-scenarios.ts'
+import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
+import { untilAgreed } from '../support/force-new-cluster.ts'
+import { isPosix } from '../support/platform.ts'
+import { releasedPage } from '../support/released-page.ts'
 import { serveKeeper, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -8,4 +12,21 @@ let site: SiteProcess
 const environment = new TestEnvironment(async () => (site = await serveKeeper()))
 afterAll(() => environment.close())
 
-test(keeperAlone.title, () => environment.play((scenario) => keeperAlone.play(scenario, site)))
+// The scenario stops the server with SIGTERM.
+test.skipIf(!isPosix)(keeperAlone.title, () => environment.play((scenario) => keeperAlone.play(scenario, site)))
+
+test('a page of a released build opens and edits a list that only the keeper has online', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS/)
+    const { context } = await environment.machine('older')
+    await releasedPage(context, 'c2ae9ae')
+    const newer = await scenario.createList('a', 'Newer', 'Both ages')
+    await newer.add('Tent')
+    await enableKeeper(newer)
+    await untilServerLeads(scenario, newer)
+    await newer.close()
+    const older = await scenario.open('older', 'Older', newer.link)
+    await older.row('Tent').waitFor()
+    await older.add('Stove')
+    await untilAgreed(scenario, older, 'Tent', 'Stove')
+  }))
