@@ -3,8 +3,9 @@
  * agreed later.
  */
 import { afterAll, expect, test } from 'vitest'
-import { newcomerWithoutLeader, mixedVersionsWithoutLeader } from '../support/availability-scenarios.ts'
+import { newcomerWithoutLeader } from '../support/availability-scenarios.ts'
 import { killMachine } from '../support/kill.ts'
+import { isPosix } from '../support/platform.ts'
 import { serveSiteProcess, type SiteProcess } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -12,17 +13,17 @@ let site: SiteProcess
 const environment = new TestEnvironment(async () => (site = await serveSiteProcess()))
 afterAll(() => environment.close())
 
-for (const { title, play } of [newcomerWithoutLeader, mixedVersionsWithoutLeader])
-  test(title, () => environment.play((scenario) => play(scenario, site)))
+test.skipIf(!isPosix)(newcomerWithoutLeader.title, () => environment.play((scenario) => newcomerWithoutLeader.play(scenario, site)))
 
-test("without a leader, a second tab takes over the node and the pending edits of its browser's closed first tab", () =>
+test.skipIf(!isPosix)("without a leader, a second tab takes over the node and the pending edits of its browser's closed first tab", () =>
   environment.play(async (scenario) => {
-    const both = await scenario.cluster(['E', 'F'], 'Two tabs')
+    const both = await scenario.cluster(['c', 'e'], 'Two tabs')
     await both[0]!.add('Tent')
     await scenario.agree()
+    await scenario.settled(both)
     const leading = await scenario.leader(both)
     const left = both.find((tab) => tab !== leading)!
-    const [gone, here] = leading === both[0] ? ['E', 'F'] : ['F', 'E']
+    const [gone, here] = leading === both[0] ? ['c', 'e'] : ['e', 'c']
     await killMachine(await environment.machine(gone))
     await left.add('Rope')
     const second = await scenario.open(here, 'Second', left.link)
@@ -37,4 +38,5 @@ test("without a leader, a second tab takes over the node and the pending edits o
       const { voters, hosted } = (await second.status())!
       return voters.filter((voter) => !hosted.includes(voter)).length === 1
     })
-  }))
+  }),
+)

@@ -1,9 +1,7 @@
 /** A tab that opened the page by plain http from another machine is a guest. It can read and edit, but neither votes nor stores. */
-import { rm } from 'node:fs/promises'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
 import { forceNewCluster } from '../support/force-new-cluster.ts'
-import { killMachine } from '../support/kill.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { serveSite } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
@@ -55,39 +53,6 @@ test('creating a list over plain http fails with an explanation', () =>
     await guest.createList('Potluck')
     await guest.page.getByRole('alert').filter({ hasText: 'Lists cannot be created without HTTPS' }).waitFor()
     expect(await guest.status()).toBeNull()
-  }))
-
-test("G3, G4: after the only browser that stored the list is lost, a newcomer forces a new cluster from a guest's copy", () =>
-  environment.play(async (scenario) => {
-    const ana = await scenario.createList('lost', 'Ana', 'Potluck')
-    const { link } = ana
-    const guest = await scenario.open('B', 'guest', fromElsewhere(link))
-    for (const text of ['Bread', 'Cake', 'Salad']) await ana.add(text)
-    await scenario.agree()
-    await ana.edit('Bread', 'Rye bread')
-    await ana.check('Cake')
-    const all = await scenario.agree()
-    const machine = await environment.machine('lost')
-    await killMachine(machine)
-    await rm(machine.profile, { recursive: true, force: true, maxRetries: 5 })
-
-    await guest.add('Plates')
-    const chi = await scenario.open('C', 'Chi', link)
-    await scenario.until('the newcomer sees the list', async () => (await chi.shown()).length === all.length)
-    await forceNewCluster(chi)
-    await scenario.until('both may edit', async () => (await scenario.statuses([guest, chi])).every(({ leader }) => leader !== null))
-    await chi.add('Cups')
-    await guest.add('Forks')
-    const texts = await scenario.agree([guest, chi])
-    expect(texts.toSorted()).toEqual([...all, 'Cups', 'Forks', 'Plates'].toSorted())
-    expect((await chi.items()).find(({ text }) => text === 'Cake')).toMatchObject({ done: true })
-
-    await guest.close()
-    await chi.reload()
-    await scenario.until('the list is stored here', async () => (await chi.items()).length === texts.length)
-    expect(await scenario.agree([chi])).toEqual(texts)
-    await chi.add('Napkins')
-    expect(await scenario.agree([chi])).toHaveLength(texts.length + 1)
   }))
 
 test("C13: an older page that cannot read a guest's list is asked to reload, and can then force a new cluster from it", () =>

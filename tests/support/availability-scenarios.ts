@@ -1,6 +1,6 @@
 /**
- * Availability scenarios: a list stays usable while its members are offline. `tests/e2e` runs them on one computer, `tests/machines` on
- * separate ones. The first letter of a browser's name, `a` to `d`, selects its computer.
+ * Availability scenarios: a list stays usable while its members are offline. `tests/machines` runs them on separate computers, and
+ * `tests/e2e` some of them on one. The first letter of a browser's name, `a` to `d`, selects its computer.
  */
 import { expect } from 'vitest'
 import { untilAgreed } from './force-new-cluster.ts'
