@@ -1,6 +1,7 @@
 /** Tabs close or crash while edits are in flight. No agreed edit is lost, and the remaining tabs keep working. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { killMachine } from '../support/kill.ts'
+import { isPosix } from '../support/platform.ts'
 import { expectNothingLost, untilLoadProgresses, startEditLoad } from '../support/edit-load.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -38,7 +39,7 @@ describe("losing the leader's tab", () => {
   )
 })
 
-test('after the whole browser is killed and restarted, the list has every agreed edit and is editable', () =>
+test.skipIf(!isPosix)('after the whole browser is killed and restarted, the list has every agreed edit and is editable', () =>
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['K', 'K', 'K'], 'Killed')
     const { link } = tabs[0]!
@@ -49,4 +50,5 @@ test('after the whole browser is killed and restarted, the list has every agreed
     await again.add('by hand')
     await scenario.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
     expectNothingLost(await scenario.agree([again]), tabs)
-  }))
+  }),
+)

@@ -28,6 +28,7 @@ describe.skipIf(findFirefox() === null)('Firefox in a Chromium cluster', () => {
       await Promise.all(tabs.map((tab) => tab.addAll(Array.from({ length: 10 }, (_, i) => `${tab.name} ${i + 1}`))))
       expect(new Set(await scenario.agree()).size).toBe(32)
 
+      await scenario.settled(tabs)
       const leader = await scenario.leader(tabs)
       await leader.close()
       const rest = tabs.filter((tab) => tab !== leader)

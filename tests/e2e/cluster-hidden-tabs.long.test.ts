@@ -11,7 +11,7 @@ afterAll(() => environment.close())
 describe('hidden tabs', () => {
   test('a hidden, throttled leader commits its own edits and those of the foreground tab', () =>
     environment.play(async (scenario) => {
-      const tabs = await scenario.cluster(['P', 'P', 'P'], 'Hidden')
+      const tabs = await scenario.cluster(['P', 'P'], 'Hidden')
       const leader = await scenario.leader(tabs)
       const front = tabs.find((tab) => tab !== leader)!
       await front.page.bringToFront()

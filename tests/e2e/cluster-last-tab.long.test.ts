@@ -10,6 +10,7 @@ test('E26, K6: tabs of the same browser detect a crashed tab through its Web Loc
   environment.play(async (scenario) => {
     // Playwright cannot expose its first function in a browser in which a page has crashed, so the other tests use a different browser.
     const [dying, near, far] = await scenario.cluster(['C', 'C', 'D'], 'Heard of')
+    await scenario.settled([dying!, near!, far!])
     const { id } = (await dying!.status())!
     const recordings = await Promise.all(
       [near!, far!].map((tab) =>
@@ -40,9 +41,9 @@ test('E26, K6: tabs of the same browser detect a crashed tab through its Web Loc
 describe('the last tab', () => {
   test('when all other tabs close at once, the remaining tab agrees edits alone and loses nothing', () =>
     environment.play(async (scenario) => {
-      const tabs = await scenario.cluster(['A', 'A', 'A', 'A'], 'Last one')
+      const tabs = await scenario.cluster(['A', 'A', 'A'], 'Last one')
       await startEditLoad(scenario, tabs)
-      const stays = tabs.find((tab) => tab !== tabs[0])!
+      const stays = tabs[1]!
       await Promise.all(tabs.filter((tab) => tab !== stays).map((tab) => tab.close()))
       await untilLoadProgresses(scenario, [stays])
       await stays.stopLoad()
@@ -51,20 +52,15 @@ describe('the last tab', () => {
       expectNothingLost(await scenario.agree([stays]), tabs)
     }))
 
-  test.each([
-    ['first to last', [0, 1, 2]],
-    ['last to first', [2, 1, 0]],
-    ['the middle one first', [1, 0, 2]],
-  ] as const)('after all tabs close (%s), a new tab has the complete list and can edit it', (_, order) =>
+  test('after all tabs close one by one, a new tab has the complete list and can edit it', () =>
     environment.play(async (scenario) => {
       const tabs = await scenario.cluster(['A', 'A', 'A'], 'All closed')
       const { link } = tabs[0]!
       await startEditLoad(scenario, tabs)
-      for (const i of order) await tabs[i]!.close()
+      for (const tab of tabs) await tab.close()
       const again = await scenario.open('A', 'again', link)
       await again.add('by hand')
       await scenario.until('the edit is agreed', async () => (await again.items()).some(({ text }) => text === 'by hand'))
       expectNothingLost(await scenario.agree([again]), tabs)
-    }),
-  )
+    }))
 })

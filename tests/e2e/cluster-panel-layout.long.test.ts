@@ -50,7 +50,6 @@ test('the cluster panel has no broken words or overlaps on a phone at twice the 
     await page.getByRole('textbox', { name: 'Your name' }).fill('Vermilion')
     await page.keyboard.press('Enter')
     await page.setViewportSize({ width: 360, height: 740 })
-    await page.emulateMedia({ reducedMotion: 'reduce' })
     const browser = await page.context().newCDPSession(page)
     await browser.send('Page.enable')
     await browser.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
@@ -76,7 +75,7 @@ test('the Now button keeps the focus when it becomes disabled', () =>
 
 test("each partition's label is on the side of its nodes in both text directions, and buttons are hidden in print", () =>
   environment.play(async (scenario) => {
-    const { page } = await scenario.open('T', 'T1', `${scenario.url}#practice`)
+    const { page } = await scenario.open('S', 'S1', `${scenario.url}#practice`)
     await page.setViewportSize({ width: 1280, height: 800 })
     await page.getByRole('button', { name: 'Next' }).waitFor()
     const ids = ['ana', 'ben', 'chi', 'dov', 'eve']

@@ -27,7 +27,7 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       scenario.allowErrors(/socket\.io|ERR_FAILED|WebSocket/)
       const tabs = await scenario.cluster(['A', 'B', 'C', 'D', 'E'], 'Cut in two')
       await tabs[0]!.addAll(['Before'])
-      await scenario.agree()
+      await scenario.settled(tabs)
       // Put the leader in the minority, so that it appends entries that the next leader must overwrite.
       const reloaded = tabs.at(-1)!
       const leader = await scenario.leader(tabs)
@@ -141,6 +141,7 @@ describe('opening a list whose members are offline', () => {
       const { link } = ours!
       await ours!.addAll(['Shared'])
       await scenario.agree()
+      await scenario.settled([ours!, theirs!])
       await theirs!.crash()
       await ours!.reload()
       await ours!.page.getByRole('checkbox', { name: 'Shared' }).waitFor({ state: 'attached' })

@@ -12,6 +12,7 @@ describe('reloading a tab', () => {
       await tabs[0]!.addAll(['Hinge', 'Gutter'])
       await scenario.agree()
       for (const who of ['a follower', 'the leader'] as const) {
+        await scenario.settled(tabs)
         const leader = await scenario.leader(tabs)
         const tab = who === 'the leader' ? leader : tabs.find((other) => other !== leader)!
         const before = (await tab.status())!
@@ -19,7 +20,7 @@ describe('reloading a tab', () => {
         await scenario.until(`${who} is there again`, async () => (await tab.status())?.id === before.id)
         await scenario.untilJoined(tabs)
         expect((await tab.status())!.hosted).toEqual([before.id])
-        for (const other of tabs) await other.add(`${other.name} after ${who}`)
+        await Promise.all(tabs.map((other) => other.addAll([`${other.name} after ${who}`])))
         expect((await scenario.agree()).filter((text) => text.endsWith(who))).toHaveLength(tabs.length)
       }
     }))

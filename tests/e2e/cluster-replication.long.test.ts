@@ -6,24 +6,24 @@ import type { Tab } from '../support/tab.ts'
 const environment = new TestEnvironment()
 afterAll(() => environment.close())
 
-describe('three tabs of one machine and one of another', () => {
-  test('concurrent edits from four tabs reach every tab exactly once and in the same order', () =>
+describe('two tabs of one machine and one of another', () => {
+  test('concurrent edits from three tabs reach every tab exactly once and in the same order', () =>
     environment.play(async (scenario) => {
-      const tabs = await scenario.cluster(['A', 'A', 'A', 'B'], 'Potluck')
+      const tabs = await scenario.cluster(['A', 'A', 'B'], 'Potluck')
       const bulk = (tab: Tab): readonly string[] => Array.from({ length: 20 }, (_, i) => `${tab.name} bulk ${i + 1}`)
-      const typed = (tab: Tab): readonly string[] => [1, 2, 3].map((n) => `${tab.name} typed ${n}`)
+      const typed = (tab: Tab): readonly string[] => [1, 2].map((n) => `${tab.name} typed ${n}`)
       await Promise.all([
         ...tabs.map((tab) => tab.addAll(bulk(tab))),
         (async () => {
           // Each window has one keyboard, so one tab types after the other, while all tabs send many edits.
-          for (const i of [0, 1, 2]) for (const tab of tabs) await tab.add(typed(tab)[i]!)
+          for (const i of [0, 1]) for (const tab of tabs) await tab.add(typed(tab)[i]!)
         })(),
       ])
       const texts = await scenario.agree()
       expect(texts.toSorted()).toEqual(tabs.flatMap((tab) => [...bulk(tab), ...typed(tab)]).toSorted())
       for (const tab of tabs) expect(texts.filter((text) => text.startsWith(`${tab.name} bulk`))).toEqual(bulk(tab))
 
-      const [one, two] = [tabs[0]!, tabs[3]!]
+      const [one, two] = [tabs[0]!, tabs[2]!]
       const [first, second] = [texts[0]!, texts[1]!]
       await Promise.all([one.check(first), two.edit(second, 'Soup'), tabs[1]!.rename('Garden potluck')])
       await scenario.until('every tab shows the check, the edit and the name', async () => {

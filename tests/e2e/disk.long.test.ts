@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BarePage } from '../support/bare-page.ts'
 import { startChromium, type Machine } from '../support/browser.ts'
 import { acrossKill, failedScenarios, openContractPage, originOf, reloadContractPage, serveContractPage } from '../support/contract-page.ts'
+import { isPosix } from '../support/platform.ts'
 
 let bare: BarePage
 let chromium: Machine
@@ -125,7 +126,7 @@ describe('Chromium', () => {
     await Promise.all(tabs.map((tab) => tab.close()))
   })
 
-  test('acknowledged journal entries survive a SIGKILL of the browser during writes, without gaps', async () => {
+  test.skipIf(!isPosix)('acknowledged journal entries survive a SIGKILL of the browser during writes, without gaps', async () => {
     const acknowledged = { bucket: [] as number[], database: [] as number[] }
     let machineId = ''
     await acrossKill(

@@ -20,7 +20,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     await tab.reload()
     const field = tab.page.getByRole('textbox', { name: /^Edit Tent/ })
     await field.waitFor()
-    expect(await field.inputValue()).toBe('Tent and pegs')
+    await expect.poll(() => field.inputValue()).toBe('Tent and pegs')
     await keyboard.type(', four')
     await keyboard.press('Enter')
     await keyboard.type('Rope')

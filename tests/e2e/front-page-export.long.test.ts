@@ -37,7 +37,7 @@ test('K9: the front page exports a list that is closed or open in another tab, w
     const sheet = front.page.getByRole('dialog', { name: 'Save a copy' })
     expect(await download(front, sheet.getByRole('button', { name: /^Text/ }))).toEqual(['Picnic.txt', 'Picnic\n\n[x] Bread\n'])
     await sheet.waitFor({ state: 'detached' })
-    expect(await opener.evaluate((button) => button === document.activeElement)).toBe(true)
+    await expect.poll(() => opener.evaluate((button) => button === document.activeElement)).toBe(true)
 
     await list.add('Butter')
     await expect.poll(async () => (await list.items()).length).toBe(2)
@@ -49,17 +49,17 @@ test('K9: the front page exports a list that is closed or open in another tab, w
       { text: 'Butter', done: false },
     ]
     expect(JSON.parse(json)).toEqual({ flotilla: 1, name: 'Picnic', items })
-    expect(await list.page.evaluate(async () => (await navigator.locks.query()).held?.length)).toBe(0)
+    await expect.poll(() => list.page.evaluate(async () => (await navigator.locks.query()).held?.length)).toBe(0)
   }))
 
 test('Rename on the front page opens the list with its name field focused, and the new name is agreed', () =>
   environment.play(async (scenario) => {
-    const tab = await scenario.createList('B', 'B1', 'Picnic')
+    const tab = await scenario.createList('A', 'A1', 'Lunch')
     await tab.page.getByRole('link', { name: 'All lists' }).click()
-    await choose(tab, 'Picnic', 'Rename…')
+    await choose(tab, 'Lunch', 'Rename…')
     const field = tab.page.getByRole('textbox', { name: 'Name of the list' })
     await field.waitFor()
-    expect(await field.evaluate((one) => one === document.activeElement)).toBe(true)
+    await expect.poll(() => field.evaluate((one) => one === document.activeElement)).toBe(true)
     await tab.page.keyboard.type('Big picnic')
     await tab.page.keyboard.press('Enter')
     await tab.page.getByRole('heading', { name: 'Big picnic' }).waitFor()
@@ -87,6 +87,7 @@ test('all lists are exported to one file, and importing that file creates them a
     expect(text).toBe('Picnic\n\n[ ] \n\nPicnic\n\n[x] Bread\n[ ] Butter\n')
 
     const other = await scenario.open('D', 'D1')
+    await other.page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
     expect(await other.page.getByRole('button', { name: 'Save a copy of everything' }).count()).toBe(0)
     await other.page.getByRole('button', { name: 'Settings' }).click()
     await other.page.getByRole('menuitem', { name: 'Import…' }).click()

@@ -1,11 +1,13 @@
 /** The wake lock, the title, the badge and notifications, in a Chromium whose background tabs are really hidden. */
 import { afterAll, expect, test } from 'vitest'
+import { startChromium } from '../support/browser.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { startPlainChromium } from '../support/plain-chromium.ts'
 import { serveSite } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-const environment = new TestEnvironment(serveSite, () => startPlainChromium())
+// Only the tab in P is ever hidden.
+const environment = new TestEnvironment(serveSite, (name) => (name === 'P' ? startPlainChromium() : startChromium()))
 afterAll(() => environment.close())
 
 interface Observed {

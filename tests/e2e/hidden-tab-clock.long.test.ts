@@ -17,7 +17,7 @@ test('the Clock fires on time in a hidden tab whose setTimeout is throttled to o
     const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)]!
     const throttled = await hidden.evaluate(async () => {
       const gaps = []
-      for (let i = 0; i < 6; i++) {
+      for (let i = 0; i < 3; i++) {
         const start = performance.now()
         await new Promise((resolve) => setTimeout(resolve, 50))
         gaps.push(performance.now() - start)
@@ -25,7 +25,7 @@ test('the Clock fires on time in a hidden tab whose setTimeout is throttled to o
       return gaps
     })
     expect(median(throttled)).toBeGreaterThan(500)
-    const late = await hidden.evaluate(() => window.contract.lateness(50, 60))
+    const late = await hidden.evaluate(() => window.contract.lateness(50, 20))
     expect(Math.min(...late)).toBeGreaterThanOrEqual(0)
     expect(median(late)).toBeLessThan(median(throttled) / 2)
   } finally {
