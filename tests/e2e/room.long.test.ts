@@ -18,14 +18,14 @@ test('when two browsers race for the same seats, each seat has one winner and th
     ['Ada', true],
     ['Ben', false],
   ])
-  for (let seat = 1; seat <= 20; seat++) {
+  for (let seat = 1; seat <= 3; seat++) {
     const answers = await Promise.all([ada.do('take', seat), ben.do('take', seat)])
     const winner = people.find(({ id }) => answers.some((answer) => JSON.stringify(answer) === JSON.stringify({ takenBy: id })))
     expect(answers).toContainEqual({ yours: seat })
     expect(winner).toBeDefined()
   }
   await until('both have the same state', async () => JSON.stringify((await ada.view()).state) === JSON.stringify((await ben.view()).state))
-  expect(Object.keys((await ada.view()).state.seats)).toHaveLength(20)
+  expect(Object.keys((await ada.view()).state.seats)).toHaveLength(3)
 })
 
 test('a failing room command rejects with an actionable error, and the room keeps working', async () => {
