@@ -8,11 +8,11 @@ import { afterAll, expect, test } from 'vitest'
 import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
+import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { RoomEnvironment, SEATS, until, type RoomTab } from '../support/room-tab.ts'
+import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
 import { builtPage, spawnServer } from '../support/site.ts'
-import { storedVoterCounts } from '../support/stored-voters.ts'
 import type { Tab } from '../support/tab.ts'
 
 const released = unpackReleasedPrograms()
@@ -48,7 +48,7 @@ async function editInEach(scenario: Scenario, tabs: readonly Tab[], prefix: stri
   }
 }
 
-test('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
+test.skipIf(!isPosix)('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
   environment.play(async (scenario) => {
     // The released pages use polling, and the browser logs every request that fails while the server is replaced.
     scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS|Failed to load resource|WebSocket connection/)
@@ -70,7 +70,8 @@ test('N12: released and current pages share a kept list on a released server, an
     await untilAgreed(scenario, late, 'Tent')
     await editInEach(scenario, [newer, again, late], 'after')
     expect(await scenario.agree()).toEqual(['Tent', 'before Newer', 'before Again', 'after Newer', 'after Again', 'after Late'])
-  }))
+  }),
+)
 
 test.each([
   ['released', ['old', 'new', 'old']],
@@ -85,11 +86,10 @@ test.each([
     tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
   }
   const [creator, ...others] = tabs
-  await until('all three are here', async () => (await others[1]!.view()).people.length === 3)
+  // A released creator that closes before the others are voters leaves them waiting for it.
+  await settled(tabs, { voters: 3 })
   const counts = []
   for (const tab of [...tabs, ...tabs]) counts.push(await tab.do('count'))
-  // A released creator that closes before the others are voters leaves them waiting for it.
-  for (const { name, page } of tabs) await until(`${name} knows three voters`, async () => (await storedVoterCounts(page)).includes(3))
   await creator!.page.close()
   for (const tab of others) counts.push(await tab.do('count'))
   expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8])

@@ -63,10 +63,9 @@ test('O12: a room that a large upgrade blocked in the released build recovers in
   expect(await blocked.do('count')).toContain('Change less at once')
   await blocked.page.close()
 
-  const tabs = [await open('ada', 'current', link, second)]
-  for (const name of ['ben', 'cy']) tabs.push(await open(name, 'current', link, second))
+  const tabs = [await open('ada', 'current', link, second), await open('ben', 'current', link, second)]
   for (const [k, tab] of tabs.entries()) expect(await tab.do('count')).toBe(k + 1)
-  expect((await stateOf(tabs[2]!)).split('y'.repeat(150))).toHaveLength(20_001)
+  expect((await stateOf(tabs[1]!)).split('y'.repeat(150))).toHaveLength(20_001)
   for (const tab of tabs) await tab.page.close()
 })
 

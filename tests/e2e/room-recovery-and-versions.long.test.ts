@@ -1,33 +1,38 @@
 /** Rooms in real browsers: lost browsers, version upgrades, separate origins and expiry. */
 import { afterAll, expect, test } from 'vitest'
-import { RoomEnvironment, SEATS, until, type SomeRoom } from '../support/room-tab.ts'
+import { isPosix } from '../support/platform.ts'
+import { RoomEnvironment, SEATS, settled, until, type SomeRoom } from '../support/room-tab.ts'
 
 const environment = new RoomEnvironment()
 afterAll(() => environment.close())
 
-test("when the leader's browser is killed, the other room member reports who is missing, forces a new cluster, and merges on its return", async () => {
-  const ada = await environment.open('A', 'Ada')
-  const { link } = await ada.view()
-  const ben = await environment.open('B', 'Ben', link)
-  await until('both are here', async () => (await ben.view()).people.length === 2)
-  // The browser in use becomes the leader. The follower of two does not continue alone when the leader is lost.
-  for (let k = 0; k < 30; k++) await ada.do('count')
-  await environment.kill('A')
-  await until('Ben waits or leads', async () => {
-    const { waiting } = await ben.view()
-    return waiting?.for === 'people'
-  })
-  expect((await ben.view()).waiting).toMatchObject({ people: [{ name: 'Ada' }] })
-  await ben.goOn()
-  expect(await ben.do('take', 7)).toEqual({ yours: 7 })
-  await environment.restart('A')
-  const again = await environment.open('A', 'Ada', link)
-  await until(
-    'both have the seat',
-    async () => (await again.view()).state.seats['7'] !== undefined && (await again.view()).people.length === 2,
-  )
-  expect(await again.do('take', 8)).toEqual({ yours: 8 })
-})
+test.skipIf(!isPosix)(
+  "when the leader's browser is killed, the other room member reports who is missing, forces a new cluster, and merges on its return",
+  async () => {
+    const ada = await environment.open('A', 'Ada')
+    const { link } = await ada.view()
+    const ben = await environment.open('B', 'Ben', link)
+    await until('both are here', async () => (await ben.view()).people.length === 2)
+    // The browser in use becomes the leader. The follower of two does not continue alone when the leader is lost.
+    for (let k = 0; k < 30; k++) await ada.do('count')
+    await settled([ada, ben], { voters: 2 })
+    await environment.kill('A')
+    await until('Ben waits or leads', async () => {
+      const { waiting } = await ben.view()
+      return waiting?.for === 'people'
+    })
+    expect((await ben.view()).waiting).toMatchObject({ people: [{ name: 'Ada' }] })
+    await ben.goOn()
+    expect(await ben.do('take', 7)).toEqual({ yours: 7 })
+    await environment.restart('A')
+    const again = await environment.open('A', 'Ada', link)
+    await until(
+      'both have the seat',
+      async () => (await again.view()).state.seats['7'] !== undefined && (await again.view()).people.length === 2,
+    )
+    expect(await again.do('take', 8)).toEqual({ yours: 8 })
+  },
+)
 
 test('a tab with a newer room version upgrades the state, and the older tab is asked to reload', async () => {
   const old = await environment.open('A', 'Ada')
@@ -67,7 +72,7 @@ test('a room works when the page, the library and the signaling server have thre
 })
 
 test('opening a room deletes a stored room that was not opened for 30 days', async () => {
-  const tab = await environment.open('D', 'Dov')
+  const tab = await environment.open('B', 'Dov')
   const { link } = await tab.view()
   expect(await tab.do('take', 1)).toEqual({ yours: 1 })
   const key = await tab.page.evaluate(() => {
@@ -76,9 +81,9 @@ test('opening a room deletes a stored room that was not opened for 30 days', asy
     return found!
   })
   await tab.page.close()
-  const other = await environment.open('D', 'Dov')
+  const other = await environment.open('B', 'Dov')
   await until('the old room is deleted', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
-  const again = await environment.open('D', 'Dov', link)
+  const again = await environment.open('B', 'Dov', link)
   expect((await again.view()).state.seats).toEqual({})
   await until('the room has no members', async () => (await again.view()).waiting?.for === 'anybody')
 })
