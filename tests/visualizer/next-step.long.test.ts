@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
+import { once } from './once.ts'
 import { begin, settle, startInProcessWorker } from './practice-in-process.ts'
 
 /** Limit on presses of Next, after which a user would give up. */
@@ -23,20 +24,50 @@ async function press(run: Run): Promise<string> {
   return sentenceOf(run)
 }
 
+const shown = ({ chapter, playhead }: Run): unknown => [chapter.nth, chapter.text, playhead.frame, playhead.told]
+
+/** What the page shows at the start, or after a press of Next. */
+interface Stop {
+  readonly chapter: Run['chapter']
+  readonly sentence: string
+  readonly hasQuestion: boolean
+  readonly shown: unknown
+}
+
+/** Presses Next until the scenario ends: with animation under the paper's rules, and with reduced motion under ours. */
+const walk = once(async (id: Scenario['id'], rules: 'paper' | 'ours') => {
+  const run = await begin(scenarioOf(id), rules, rules === 'ours')
+  const stop = (): Stop => ({ chapter: run.chapter, sentence: sentenceOf(run), hasQuestion: run.question !== null, shown: shown(run) })
+  const stops = [stop()]
+  while (!run.chapter.isLast && stops.length <= PRESSES_MAX) {
+    await press(run)
+    stops.push(stop())
+  }
+  const told = run.playhead.told.map(({ text }) => text)
+  run.close()
+  return { stops, told }
+})
+
+const ids = SCENARIOS.map(({ id }) => id)
 const cases = SCENARIOS.flatMap(({ id, isOnlyOnPaper }) => [
   [id, 'paper', false] as const,
   ...(isOnlyOnPaper === true ? [] : [[id, 'ours', true] as const]),
 ])
 
-test.each(cases)('Next alone completes the scenario %s under the %s rules (reduced motion: %s)', async (id, rules, jumps) => {
-  const run = await begin(scenarioOf(id), rules, jumps)
-  const seen = [sentenceOf(run)]
-  while (!run.chapter.isLast && seen.length <= PRESSES_MAX) seen.push(await press(run))
-  expect(run.chapter.isLast, seen.join('\n')).toBe(true)
+test.each(cases)('Next alone completes the scenario %s under the %s rules (reduced motion: %s)', async (id, rules) => {
+  const { stops, told } = await walk(id, rules)
+  const seen = stops.map(({ sentence }) => sentence)
+  expect(stops.at(-1)!.chapter, seen.join('\n')).toMatchObject({ isLast: true, nth: scenarioOf(id).steps.length - 1 })
   // No sentence was skipped.
-  const told = run.playhead.told.map(({ text }) => text)
   expect(told.filter((text) => !seen.includes(text))).toEqual([])
-  run.close()
+  expect(stops.map(({ chapter }) => chapter.text).join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
+})
+
+test.each(ids)('one press of Next goes past the question of %s', async (id) => {
+  const { stops } = await walk(id, 'paper')
+  const nth = scenarioOf(id).steps.findIndex(({ question }) => question !== undefined)
+  const asked = stops.findIndex(({ chapter }) => chapter.nth === nth)
+  expect(stops.slice(asked, asked + 2).map(({ hasQuestion }) => hasQuestion)).toEqual([true, false])
 })
 
 test('after a tool is used, Next shows its consequences one sentence at a time', async () => {
@@ -97,20 +128,13 @@ test('the election scenario starts with empty logs', async () => {
   run.close()
 })
 
-test.each(SCENARIOS.map(({ id }) => id))('a link to a step of %s shows what Next leads to, and Back returns to the start', async (id) => {
+test.each(ids)('a link to a step of %s shows what Next leads to, and Back returns to the start', async (id) => {
   const scenario = scenarioOf(id)
-  const shown = ({ chapter, playhead }: Run): unknown => [chapter.nth, chapter.text, playhead.frame, playhead.told]
-  const walked = await begin(scenario, 'paper')
-  const expected = new Map<number, unknown>()
-  for (let presses = 0; !walked.chapter.isLast && presses < PRESSES_MAX; presses++) {
-    await press(walked)
-    if (!expected.has(walked.chapter.nth)) expected.set(walked.chapter.nth, shown(walked))
-  }
-  walked.close()
+  const { stops } = await walk(id, 'paper')
   for (const nth of [2, scenario.steps.length - 1]) {
     const linked = await begin(scenario, 'paper', false, nth)
     expect(linked.isReady).toBe(true)
-    expect(shown(linked)).toEqual(expected.get(nth))
+    expect(shown(linked)).toEqual(stops.find(({ chapter }) => chapter.nth === nth)?.shown)
     for (let presses = 0; presses < PRESSES_MAX; presses++) linked.playhead.back()
     expect(linked.chapter.nth).toBe(0)
     linked.close()

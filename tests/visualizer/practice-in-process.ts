@@ -1,7 +1,10 @@
 /** Runs practice without a browser: the Worker runs in-process, and animation frames fire without delay. */
 import { vi } from 'vitest'
+import * as seeds from '../../client/visualizer/practice/find-seed.ts'
 import { Run } from '../../client/visualizer/practice/run.svelte.ts'
 import type { Scenario } from '../../client/visualizer/practice/scenario-steps.ts'
+import { SCENARIOS } from '../../client/visualizer/practice/scenarios.ts'
+import { once } from './once.ts'
 
 type Listener = (event: { readonly data: unknown }) => void
 
@@ -28,6 +31,16 @@ class InProcessWorker {
   terminate(): void {}
 }
 
+const { findSeed } = seeds
+/** The search for a scenario's seed is deterministic, and can take longer than the scenario. */
+const findSeedOnce = once((id: Scenario['id'], rules: 'paper' | 'ours', from: number) =>
+  findSeed(
+    SCENARIOS.find((one) => one.id === id)!,
+    rules,
+    from,
+  ),
+)
+
 /** Stubs the browser globals and loads the Worker's module. Call it before all tests of a file. */
 export async function startInProcessWorker(): Promise<void> {
   vi.stubGlobal('Worker', InProcessWorker)
@@ -40,6 +53,7 @@ export async function startInProcessWorker(): Promise<void> {
   vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) => frames.push(draw))
   vi.stubGlobal('cancelAnimationFrame', () => (frames = []))
   vi.spyOn(performance, 'now').mockImplementation(() => now)
+  vi.spyOn(seeds, 'findSeed').mockImplementation(({ id }, rules, from = 1) => findSeedOnce(id, rules, from))
   await import('../../client/visualizer/practice/worker.ts')
 }
 

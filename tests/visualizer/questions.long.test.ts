@@ -108,14 +108,6 @@ test.each(cases)('answering the question of %s under the %s rules shows its outc
   run.close()
 })
 
-test.each(SCENARIOS.map(({ id }) => id))('one press of Next goes past the question of %s', async (id) => {
-  const run = await beginAtQuestion(scenarioOf(id), 'paper')
-  expect(run.question).not.toBeNull()
-  await press(run)
-  expect(run.question).toBeNull()
-  run.close()
-})
-
 test('a wrong prediction is told the right answer, and a skipped question has no verdict', async () => {
   const run = await beginAtQuestion(scenarioOf('election'), 'paper')
   const { nth } = run.chapter

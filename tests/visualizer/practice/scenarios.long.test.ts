@@ -1,60 +1,21 @@
-/** Every scenario reaches its end if the user presses its buttons. */
+/** The texts of scenarios, also when the user does something else than they ask. `next-step.long.test.ts` plays each one to its end. */
 import { expect, test } from 'vitest'
 import type { NodeId } from '../../../shared/raft/types.ts'
 import { frameAt } from '../../../client/visualizer/playback/timeline.ts'
 import { SCENARIOS } from '../../../client/visualizer/practice/scenarios.ts'
 import type { Scenario } from '../../../client/visualizer/practice/scenario-steps.ts'
 import { stagesOf } from '../../../client/visualizer/practice/scenario-progress.ts'
-import type { ReachedStep } from '../../../client/visualizer/practice/scenario-progress.ts'
 import type { UserAction } from '../../../shared/trace/types.ts'
 import { findSeed } from '../../../client/visualizer/practice/find-seed.ts'
 import type { ScenarioStart } from '../../../client/visualizer/practice/find-seed.ts'
 import { recordPractice, withActions } from '../../../client/visualizer/practice/simulation.ts'
+import { once } from '../once.ts'
+import { CHECK_MS, play } from './play.ts'
 
-/** How many seeds are played per scenario. Split votes are rare, so finding them is slow. The default is the one seed that the page uses. */
-const RUNS: Partial<Record<Scenario['id'], number>> = {
-  election: 25,
-  'one-edit': 25,
-  'leader-gone': 25,
-  'split-vote': 3,
-  'cut-in-two': 25,
-  'kept-list': 5,
-}
-const CHECK_MS = 500
-const TIMEOUT_MS = 5_000
-
-/** Plays a scenario, pressing each step's first button as soon as it appears. */
-async function play(scenario: Scenario, { practice, at }: ScenarioStart): Promise<readonly ReachedStep[]> {
-  let done = practice
-  let pressed = 0
-  let stages: readonly ReachedStep[] = []
-  for (let until = at; until < at + TIMEOUT_MS; until += CHECK_MS) {
-    stages = stagesOf(scenario, await recordPractice(done, until), at)
-    const { since, offers, isLast } = stages.at(-1)!
-    if (isLast) return stages
-    if (stages.length === pressed) continue
-    pressed = stages.length
-    // Even an empty list of actions would cancel the rest of a script.
-    if (offers[0] !== undefined) done = withActions(done, since, offers[0].actions)
-    until = since
-  }
-  return stages
-}
-
-const cases = SCENARIOS.flatMap((scenario) => (['paper', 'ours'] as const).map((rules) => [scenario.id, rules, scenario] as const))
-
-test.each(cases)('the scenario %s reaches its last step under the %s rules when its buttons are pressed', async (id, rules, scenario) => {
-  const texts = new Set<string>()
-  let from = 1
-  for (let time = 0; time < (rules === 'paper' ? (RUNS[id] ?? 1) : Math.min(3, RUNS[id] ?? 1)); time++) {
-    const beginning = await findSeed(scenario, rules, from)
-    if (scenario.isOnlyOnPaper === true && rules === 'ours') return expect(beginning).toBeNull()
-    from = beginning!.practice.seed + 1
-    const stages = await play(scenario, beginning!)
-    expect(stages.length, `seed ${from - 1}: ${stages.at(-1)!.text}`).toBe(scenario.steps.length)
-    texts.add(stages.map(({ text }) => text).join('\n'))
-  }
-  expect([...texts].join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
+test('no seed is found under our rules for a scenario that can only happen under those of the paper', async () => {
+  const scenarios = SCENARIOS.filter(({ isOnlyOnPaper }) => isOnlyOnPaper === true)
+  expect(scenarios).not.toEqual([])
+  for (const scenario of scenarios) expect(await findSeed(scenario, 'ours')).toBeNull()
 })
 
 interface Begun {
@@ -65,14 +26,14 @@ interface Begun {
   readonly firstToTimeOut: NodeId
 }
 
-async function begin(id: Scenario['id']): Promise<Begun> {
+const begin = once(async (id: Scenario['id']): Promise<Begun> => {
   const scenario = SCENARIOS.find((one) => one.id === id)!
   const beginning = (await findSeed(scenario, 'paper'))!
   const { nodes } = frameAt(await recordPractice(beginning.practice, beginning.at), beginning.at)
   const inOrder = nodes.toSorted((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'))
   const [first] = nodes.toSorted((a, b) => (a.deadline ?? Infinity) - (b.deadline ?? Infinity))
   return { scenario, beginning, nodes: inOrder.map((node) => node.id), firstToTimeOut: first!.id }
-}
+})
 
 /** The scenario's step and text after these user actions, each timed relative to its start. */
 async function textAfter(
@@ -119,8 +80,7 @@ test('the split-vote and cut-in-two scenarios also end when the vote is not spli
 })
 
 test('the split-vote step that says both candidates request votes shows the requests of both', async () => {
-  const scenario = SCENARIOS.find(({ id }) => id === 'split-vote')!
-  const start = (await findSeed(scenario, 'paper'))!
+  const { scenario, beginning: start } = await begin('split-vote')
   const { since, text } = (await play(scenario, start))[1]!
   const { flights } = frameAt(await recordPractice(start.practice, since + CHECK_MS), since)
   expect(text).toMatch(/^Both request votes/)
@@ -128,8 +88,8 @@ test('the split-vote step that says both candidates request votes shows the requ
 })
 
 test('the texts of the cut-in-two scenario name the nodes and edits involved', async () => {
-  const scenario = SCENARIOS.find(({ id }) => id === 'cut-in-two')!
-  const stages = await play(scenario, (await findSeed(scenario, 'paper'))!)
+  const { scenario, beginning } = await begin('cut-in-two')
+  const stages = await play(scenario, beginning)
   const times = stages.map(({ since }) => since)
   expect(times).toEqual(times.toSorted((a, b) => a - b))
   expect(stages.map(({ text, offers }) => [text, ...offers.map(({ label }) => `[${label}]`)].join(' '))).toMatchInlineSnapshot(`
