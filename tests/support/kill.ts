@@ -23,17 +23,33 @@ export function thawMachine({ profile }: Machine): void {
 }
 
 function signalTo(profile: string, signal: NodeJS.Signals): number {
-  const lines = execFileSync('ps', ['-axww', '-o', 'pid=,command='], { encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 }).split('\n')
-  const ours = lines.filter((line) => line.includes(`--user-data-dir=${profile}`))
-  if (ours.length === 0) throw new Error(`no browser runs on ${profile}`)
+  const pids = processesOf(profile)
+  if (pids.size === 0) throw new Error(`no browser runs on ${profile}`)
   const at = performance.timeOrigin + performance.now()
-  // The main process first, so that it cannot clean up after its children.
-  for (const line of ours.sort((a, b) => Number(a.includes('--type=')) - Number(b.includes('--type=')))) {
+  for (const pid of pids) {
     try {
-      process.kill(Number.parseInt(line, 10), signal)
+      process.kill(pid, signal)
     } catch {
       // The process has already exited with the browser.
     }
   }
   return at
+}
+
+/** The ids of a browser's processes. The main process comes first, so that it cannot clean up after its children. */
+function processesOf(profile: string): ReadonlySet<number> {
+  const table = execFileSync('ps', ['-axww', '-o', 'pid=,ppid=,command='], { encoding: 'utf8', maxBuffer: 64 * 1024 * 1024 })
+  const all = [...table.matchAll(/^ *(\d+) +(\d+) (.*)$/gm)].map(([, pid, parent, command]) => ({
+    pid: Number(pid),
+    parent: Number(parent),
+    command: command!,
+  }))
+  const named = all.filter(({ command }) => command.includes(`--user-data-dir=${profile}`))
+  named.sort((a, b) => Number(a.command.includes('--type=')) - Number(b.command.includes('--type=')))
+  const pids = new Set(named.map(({ pid }) => pid))
+  // The headless shell's renderers do not name the profile, so add all descendants. The loop also visits the ids that it adds.
+  for (const ancestor of pids) {
+    for (const { pid, parent } of all) if (parent === ancestor) pids.add(pid)
+  }
+  return pids
 }
