@@ -3,12 +3,13 @@ import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
+import { findProgram } from './programs.ts'
 
-const DRIVER = '/usr/bin/WebKitWebDriver'
-const SCREEN = '/usr/bin/Xvfb'
+const DRIVER = findProgram('WebKitWebDriver')
+const SCREEN = findProgram('Xvfb')
 const BROWSERS = ['x86_64', 'aarch64'].map((cpu) => `/usr/lib/${cpu}-linux-gnu/webkit2gtk-4.1/MiniBrowser`)
 
-export const hasWebKit = (): boolean => existsSync(DRIVER) && existsSync(SCREEN) && BROWSERS.some((path) => existsSync(path))
+export const hasWebKit = (): boolean => DRIVER !== null && SCREEN !== null && BROWSERS.some((path) => existsSync(path))
 
 export class WebKit {
   readonly #screen: ChildProcess
@@ -23,10 +24,10 @@ export class WebKit {
 
   static async start(): Promise<WebKit> {
     // Xvfb picks a free display and writes its number to file descriptor 3.
-    const screen = spawn(SCREEN, ['-displayfd', '3', '-screen', '0', '1200x900x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
+    const screen = spawn(SCREEN!, ['-displayfd', '3', '-screen', '0', '1200x900x24'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] })
     const [number] = (await once(screen.stdio[3]!, 'data')) as [Buffer]
     const port = await freePort()
-    const driver = spawn(DRIVER, [`--port=${port}`, '--host=127.0.0.1'], {
+    const driver = spawn(DRIVER!, [`--port=${port}`, '--host=127.0.0.1'], {
       env: {
         ...process.env,
         DISPLAY: `:${String(number).trim()}`,
