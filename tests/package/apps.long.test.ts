@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core'
 import { build } from 'vite'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { launchChromium } from '../support/browser.ts'
+import { isPosix } from '../support/platform.ts'
 import { Packed } from './packed.ts'
 
 const FILES = {
@@ -136,20 +137,23 @@ async function open(file: string, link: string): Promise<Page> {
   return page
 }
 
-test("React, Svelte and plain pages share one room with the app's server, and the room survives a restart of all of them", async () => {
-  const { link, end } = await serve()
-  const pages = await Promise.all(['react', 'svelte', 'plain'].map((file) => open(file, link)))
-  for (const [k, page] of pages.entries()) await page.getByRole('button', { name: `${k + 1} free` }).click()
-  for (const page of pages) await page.getByRole('button', { name: 'taken' }).nth(2).waitFor()
-  for (const page of pages) await page.close()
-  await end()
-  const again = await serve(Number(new URL(link).port))
-  expect(again.link).toBe(link)
-  await (await open('plain', link)).getByRole('button', { name: 'taken' }).nth(2).waitFor()
-  await again.end()
-})
+test.skipIf(!isPosix)(
+  "React, Svelte and plain pages share one room with the app's server, and the room survives a restart of all of them",
+  async () => {
+    const { link, end } = await serve()
+    const pages = await Promise.all(['react', 'svelte', 'plain'].map((file) => open(file, link)))
+    for (const [k, page] of pages.entries()) await page.getByRole('button', { name: `${k + 1} free` }).click()
+    for (const page of pages) await page.getByRole('button', { name: 'taken' }).nth(2).waitFor()
+    for (const page of pages) await page.close()
+    await end()
+    const again = await serve(Number(new URL(link).port))
+    expect(again.link).toBe(link)
+    await (await open('plain', link)).getByRole('button', { name: 'taken' }).nth(2).waitFor()
+    await again.end()
+  },
+)
 
-test('the counter example of docs/embedding.md runs in a browser', async () => {
+test.skipIf(!isPosix)('the counter example of docs/embedding.md runs in a browser', async () => {
   const { link, end } = await serve()
   const page = await (await browser).newPage()
   const output: string[] = []

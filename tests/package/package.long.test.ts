@@ -6,6 +6,7 @@ import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/co
 import { publint } from 'publint'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { launchChromium } from '../support/browser.ts'
+import { isPosix } from '../support/platform.ts'
 import { Packed, ROOT, run, shell } from './packed.ts'
 
 const packed = new Packed()
@@ -131,7 +132,7 @@ async function takeSeat(address: string): Promise<void> {
   }
 }
 
-test('the flotilla command serves the built page and the examples without writing any file', async () => {
+test.skipIf(!isPosix)('the flotilla command serves the built page and the examples without writing any file', async () => {
   const home = join(folder, 'home')
   mkdirSync(home)
   const before = readdirSync(folder, { recursive: true })

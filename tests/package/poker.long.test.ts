@@ -10,6 +10,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { startChromium, type Machine } from '../support/browser.ts'
 import { killMachine } from '../support/kill.ts'
+import { isPosix } from '../support/platform.ts'
 import { Packed, ROOT, run, shell } from './packed.ts'
 
 interface Player {
@@ -88,57 +89,61 @@ const card = ({ page }: Player, name: string) => page.getByRole('button', { name
 const sees = ({ page }: Player, name: string) => page.getByRole('img', { name, exact: true }).waitFor()
 const reads = ({ page }: Player, text: string) => page.getByRole('status').getByText(text).waitFor()
 
-/** Changes `ask` on disk: a round lasts 25 seconds, and its story names the player whose tab ran the command, which is the leader. */
+/** Changes `ask` on disk: a round lasts 15 seconds, and its story names the player whose tab ran the command, which is the leader. */
 async function editAskCommand(players: readonly Player[]): Promise<void> {
   const updates = players.map(({ page }) => page.waitForEvent('console', (message) => message.text().includes('hot updated: /src/App.tsx')))
   const file = join(folder, 'src/poker.ts')
-  const source = readFileSync(file, 'utf8').replace('now + VOTING_MS', 'now + 25_000')
+  const source = readFileSync(file, 'utf8').replace('now + VOTING_MS', 'now + 15_000')
   writeFileSync(file, source.replace('state.story = story', "state.story = story + ', led by ' + localStorage.getItem('poker-name')"))
   await Promise.all(updates)
 }
 
-test('three browsers play poker through a reload, a hot reload and a killed leader while a timer runs', { timeout: 300_000 }, async () => {
-  const ada = await joinAs('Ada', await serve())
-  const [ben, cy] = [await joinAs('Ben', ada.page.url()), await joinAs('Cy', ada.page.url())]
-  const players = [ada, ben, cy]
-  for (const player of players) await player.page.getByText('3 here').waitFor()
+test.skipIf(!isPosix)(
+  'three browsers play poker through a reload, a hot reload and a killed leader while a timer runs',
+  { timeout: 300_000 },
+  async () => {
+    const ada = await joinAs('Ada', await serve())
+    const [ben, cy] = [await joinAs('Ben', ada.page.url()), await joinAs('Cy', ada.page.url())]
+    const players = [ada, ben, cy]
+    for (const player of players) await player.page.getByText('3 here').waitFor()
 
-  await ask(ada, 'Login page')
-  await card(ada, '3').click()
-  await card(ben, '8').click()
-  await sees(cy, 'Ada: hidden card')
-  await sees(cy, 'Ben: hidden card')
-  await ben.page.reload()
-  await expect.poll(() => card(ben, '8').getAttribute('aria-pressed')).toBe('true')
+    await ask(ada, 'Login page')
+    await card(ada, '3').click()
+    await card(ben, '8').click()
+    await sees(cy, 'Ada: hidden card')
+    await sees(cy, 'Ben: hidden card')
+    await ben.page.reload()
+    await expect.poll(() => card(ben, '8').getAttribute('aria-pressed')).toBe('true')
 
-  for (const { page } of players) await page.evaluate('window.hasNotReloaded = true')
-  await editAskCommand(players)
-  await card(cy, '13').click()
-  for (const player of players) await reads(player, 'The average is 8.')
-  await sees(cy, 'Ben: 8')
+    for (const { page } of players) await page.evaluate('window.hasNotReloaded = true')
+    await editAskCommand(players)
+    await card(cy, '13').click()
+    for (const player of players) await reads(player, 'The average is 8.')
+    await sees(cy, 'Ben: 8')
 
-  await ask(ben, 'Search')
-  await reads(ada, 'Pick a card.')
-  const story = await ada.page.getByRole('heading', { level: 1 }).textContent()
-  expect(story).toMatch(/^Search, led by (?:Ada|Ben|Cy)$/)
-  for (const { page } of players) expect(await page.evaluate('window.hasNotReloaded')).toBe(true)
+    await ask(ben, 'Search')
+    await reads(ada, 'Pick a card.')
+    const story = await ada.page.getByRole('heading', { level: 1 }).textContent()
+    expect(story).toMatch(/^Search, led by (?:Ada|Ben|Cy)$/)
+    for (const { page } of players) expect(await page.evaluate('window.hasNotReloaded')).toBe(true)
 
-  // One player never votes, so only the timer can end this round. The leader never reveals.
-  const leader = players.find(({ name }) => story!.endsWith(name))!
-  const [voter, idle] = players.filter((player) => player !== leader) as [Player, Player]
-  await card(leader, '21').click()
-  await card(voter, '5').click()
-  await sees(idle, `${leader.name}: hidden card`)
-  await sees(idle, `${voter.name}: hidden card`)
-  await killMachine(leader.machine)
-  expect(await idle.page.getByRole('timer').textContent()).toMatch(/^[1-9]\d* s$/)
-  for (const player of [voter, idle]) await reads(player, 'The average is 5.')
-  await sees(idle, `${leader.name} (away): hidden card`)
+    // One player never votes, so only the timer can end this round. The leader never reveals.
+    const leader = players.find(({ name }) => story!.endsWith(name))!
+    const [voter, idle] = players.filter((player) => player !== leader) as [Player, Player]
+    await card(leader, '21').click()
+    await card(voter, '5').click()
+    await sees(idle, `${leader.name}: hidden card`)
+    await sees(idle, `${voter.name}: hidden card`)
+    await killMachine(leader.machine)
+    expect(await idle.page.getByRole('timer').textContent()).toMatch(/^[1-9]\d* s$/)
+    for (const player of [voter, idle]) await reads(player, 'The average is 5.')
+    await sees(idle, `${leader.name} (away): hidden card`)
 
-  // `onPeople` has removed the leader, so two votes end the next round.
-  await ask(idle, 'Export')
-  await card(voter, '1').click()
-  await card(idle, '2').click()
-  await reads(voter, 'The average is 1.5.')
-  expect(problems).toEqual([])
-})
+    // `onPeople` has removed the leader, so two votes end the next round.
+    await ask(idle, 'Export')
+    await card(voter, '1').click()
+    await card(idle, '2').click()
+    await reads(voter, 'The average is 1.5.')
+    expect(problems).toEqual([])
+  },
+)

@@ -75,7 +75,7 @@ test('openRoom rejects a missing link, a malformed link and an unusable folder w
   const { link } = await page
   await expect(openRoom({ ...APP })).rejects.toThrow('needs the address of a page')
   await expect(openRoom({ ...APP, link: `${link}#chapter-2` })).rejects.toThrow('is no link of a room')
-  await expect(openRoom({ ...APP, link, folder: '/dev/null/x' })).rejects.toThrow('cannot be used')
+  await expect(openRoom({ ...APP, link, folder: join(import.meta.filename, 'x') })).rejects.toThrow('cannot be used')
 })
 
 test("three members share a room through their own process's signaling server", async () => {

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { restoreBackup, writeBackup } from '../../server/keeper/backup.ts'
 import { changeFile, fileIn, filesIn, flipped, modeOf, newFolder, put, recordsOf, releasedFolder, withStorage } from './folders.ts'
+import { isPosix } from '../support/platform.ts'
 
 async function backupOf(folder: string): Promise<string> {
   const file = newFolder()
@@ -10,16 +11,19 @@ async function backupOf(folder: string): Promise<string> {
   return file
 }
 
-test.each(['keeper', 'room'] as const)('K32: a backup of a %s folder restores the same records, in files of mode 600', async (kind) => {
-  const [folder, target] = [releasedFolder(kind), newFolder()]
-  const before = filesIn(folder)
-  const file = await backupOf(folder)
-  expect(filesIn(folder)).toEqual(before)
-  expect(await restoreBackup(target, file)).toBeNull()
-  expect(new Set([file, ...readdirSync(target).map((name) => join(target, name))].map(modeOf))).toEqual(new Set([0o600]))
-  expect(modeOf(target)).toBe(0o700)
-  expect(await recordsOf(target)).toEqual(await recordsOf(folder))
-})
+test.skipIf(!isPosix).each(['keeper', 'room'] as const)(
+  'K32: a backup of a %s folder restores the same records, in files of mode 600',
+  async (kind) => {
+    const [folder, target] = [releasedFolder(kind), newFolder()]
+    const before = filesIn(folder)
+    const file = await backupOf(folder)
+    expect(filesIn(folder)).toEqual(before)
+    expect(await restoreBackup(target, file)).toBeNull()
+    expect(new Set([file, ...readdirSync(target).map((name) => join(target, name))].map(modeOf))).toEqual(new Set([0o600]))
+    expect(modeOf(target)).toBe(0o700)
+    expect(await recordsOf(target)).toEqual(await recordsOf(folder))
+  },
+)
 
 test('K32: a restore over newer data keeps none of it, and moves the previous database aside intact', async () => {
   const folder = releasedFolder()

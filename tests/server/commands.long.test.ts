@@ -5,12 +5,15 @@ import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { pathToFileURL } from 'node:url'
 import { describe, expect, test, vi } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { startServer } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { emptyPage, spawnServer } from '../support/site.ts'
+import { isPosix } from '../support/platform.ts'
+import { bundledProgram } from '../support/server-bundle.ts'
 import {
   cleanups,
   fileIn,
@@ -27,12 +30,13 @@ import {
 
 vi.setConfig({ testTimeout: 90_000 })
 
-/** The equivalent of scripts/flotilla.mjs that runs the source instead of the built package. */
+const BUNDLE = new URL('.', pathToFileURL(await bundledProgram('main'))).href
+/** The equivalent of scripts/flotilla.mjs that runs the bundled source instead of the built package. */
 const FLOTILLA = `
   import { readOptions } from './scripts/options.mjs'
   const { program, args } = readOptions('flotilla')
   process.argv.splice(2, Infinity, ...args)
-  await import('./server/' + program + '.ts')`
+  await import(${JSON.stringify(BUNDLE)} + program + '.mjs')`
 
 interface Running {
   readonly child: ChildProcess
@@ -42,7 +46,7 @@ interface Running {
 }
 
 function flotilla(folder: string, ...args: readonly string[]): Running {
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', FLOTILLA, 'flotilla', ...args, '--keep', folder])
+  const child = spawn(process.execPath, ['--input-type=module', '-e', FLOTILLA, 'flotilla', ...args, '--keep', folder])
   cleanups.push(() => child.kill('SIGKILL'))
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)))
@@ -115,19 +119,22 @@ describe("Commands for a keeper's folder", () => {
 })
 
 describe('flotilla keep', () => {
-  test('`flotilla keep` reports a list as kept only once it has arrived, and hands it over despite a second Ctrl-C', async () => {
-    const { port } = await startKeeper(newFolder())
-    const browser = new NodeBrowser(port)
-    const secret = await browser.createList('Tent')
-    const keep = flotilla(newFolder(), 'keep', `http://localhost:${port}/#${secret}`)
-    await keep.prints('There is no copy here yet')
-    expect(keep.output()).not.toContain(KEEPS)
-    const tab = await browser.open(secret)
-    await Promise.all([keep.prints(KEEPS), tab.until(isKept)])
-    await interrupt(keep.child, 'SIGINT', tab)
-    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-    tab.close()
-  })
+  test.skipIf(!isPosix)(
+    '`flotilla keep` reports a list as kept only once it has arrived, and hands it over despite a second Ctrl-C',
+    async () => {
+      const { port } = await startKeeper(newFolder())
+      const browser = new NodeBrowser(port)
+      const secret = await browser.createList('Tent')
+      const keep = flotilla(newFolder(), 'keep', `http://localhost:${port}/#${secret}`)
+      await keep.prints('There is no copy here yet')
+      expect(keep.output()).not.toContain(KEEPS)
+      const tab = await browser.open(secret)
+      await Promise.all([keep.prints(KEEPS), tab.until(isKept)])
+      await interrupt(keep.child, 'SIGINT', tab)
+      expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+      tab.close()
+    },
+  )
 
   test('`flotilla keep` fails with the reason if the port is closed or belongs to another program', async () => {
     const [other, closed] = [createServer((_, response) => response.writeHead(404).end()), createServer()]
@@ -142,7 +149,7 @@ describe('flotilla keep', () => {
     expect(ended.output).not.toContain(KEEPS)
   })
 
-  test('`flotilla keep` refuses a self-signed certificate unless --trust names its fingerprint', async () => {
+  test.skipIf(!isPosix)('`flotilla keep` refuses a self-signed certificate unless --trust names its fingerprint', async () => {
     const certificate = await ownCertificate(null, ['localhost'])
     let httpsPort: unknown
     const log = (_: string, fields?: Readonly<Record<string, unknown>>): void => void (httpsPort ??= fields?.['https'])
@@ -156,7 +163,7 @@ describe('flotilla keep', () => {
     await interrupt(keep.child, 'SIGTERM')
   })
 
-  test('`flotilla keep` keeps serving its other lists when one is damaged', async () => {
+  test.skipIf(!isPosix)('`flotilla keep` keeps serving its other lists when one is damaged', async () => {
     const folder = releasedFolder()
     await withStorage(folder, async (storage) => {
       const [node] = await storage.keysUnder(`node/${idOf(first)}/`)
@@ -171,15 +178,18 @@ describe('flotilla keep', () => {
   })
 })
 
-test.each(['SIGINT', 'SIGHUP'] as const)('a server that gets %s twice still hands its list over to the only tab', async (signal) => {
-  const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: releasedFolder() })
-  cleanups.push(() => child.kill('SIGKILL'))
-  const tab = await new NodeBrowser(port).open(first.secret)
-  expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-  await interrupt(child, signal, tab)
-  expect(await tab.add('Map')).toMatchObject({ ok: true })
-  tab.close()
-})
+test.skipIf(!isPosix).each(['SIGINT', 'SIGHUP'] as const)(
+  'a server that gets %s twice still hands its list over to the only tab',
+  async (signal) => {
+    const { child, port } = await spawnServer(emptyPage(), 0, 'localhost', [], { KEEP: releasedFolder() })
+    cleanups.push(() => child.kill('SIGKILL'))
+    const tab = await new NodeBrowser(port).open(first.secret)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    await interrupt(child, signal, tab)
+    expect(await tab.add('Map')).toMatchObject({ ok: true })
+    tab.close()
+  },
+)
 
 /** Expects a graceful exit. With a tab, the signal is repeated in the middle of the hand-over: when the tab has been given a vote. */
 async function interrupt(child: ChildProcess, signal: NodeJS.Signals, tab?: NodeTab): Promise<void> {

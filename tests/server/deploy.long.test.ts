@@ -1,16 +1,19 @@
 /**
  * Tests the files in server/deploy without root or a container engine: runs each Containerfile step in a folder that stands in for the
- * image, and runs the systemd unit's command.
+ * image, and runs the systemd unit's command. The build stage gets the tarball that the package tests share. With NPM_INSTALL=1, it runs
+ * `npm ci` and `npm pack` itself, which takes minutes.
  */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { packedTarball } from '../package/packed.ts'
 import { freePort } from '../support/free-port.ts'
 import { findProgram } from '../support/programs.ts'
+import { isPosix } from '../support/platform.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const DEPLOY = join(ROOT, 'server/deploy')
@@ -31,11 +34,20 @@ const IGNORED = readFileSync(join(ROOT, '.dockerignore'), 'utf8').trim().split('
 let image: Image
 
 beforeAll(async () => {
-  // Stub out chown, which only root may use.
-  writeFileSync(join(folder, 'chown'), '#!/bin/sh\n')
-  chmodSync(join(folder, 'chown'), 0o755)
+  if (!isPosix) return
+  // Only root may use chown.
+  stub('chown', '')
+  if (process.env['NPM_INSTALL'] !== '1') {
+    const pack = `'pack --pack-destination') cp '${await packedTarball()}' "$3"`
+    stub('npm', `case "$1 $2" in 'ci ') test -f package-lock.json ;; ${pack} ;; *) exec '${findProgram('npm')!}' "$@" ;; esac`)
+  }
   image = await imageOf(readFileSync(join(DEPLOY, 'Containerfile'), 'utf8'))
 }, 900_000)
+
+/** Replaces a program in the Containerfile's steps by a shell script. */
+function stub(program: string, script: string): void {
+  writeFileSync(join(folder, program), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+}
 
 async function imageOf(file: string): Promise<Image> {
   const stages = new Map<string, Image>()
@@ -111,23 +123,26 @@ async function runUntilUp(
   return { code, took: performance.now() - since }
 }
 
-test('the Containerfile builds a server that passes its health check on another PORT, keeps lists in its volume, and exits cleanly', async () => {
-  const port = await freePort()
-  const options = { cwd: image.root + image.workdir, env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' } }
-  const isHealthy = () =>
-    run(image.check[0]!, image.check.slice(1), options).then(
-      () => true,
-      () => false,
-    )
-  expect(await isHealthy()).toBe(false)
-  const isUp = async () => (await isHealthy()) && (await (await fetch(`http://localhost:${port}/`)).text()).includes('<script')
-  expect(await runUntilUp(image.command, options, isUp)).toMatchObject({ code: 0 })
-  expect(image.env['KEEP']).toBe(join(image.root, 'data/lists'))
-})
+test.skipIf(!isPosix)(
+  'the Containerfile builds a server that passes its health check on another PORT, keeps lists in its volume, and exits cleanly',
+  async () => {
+    const port = await freePort()
+    const options = { cwd: image.root + image.workdir, env: { ...environmentOf(image), PORT: String(port), STUN_PORT: 'off' } }
+    const isHealthy = () =>
+      run(image.check[0]!, image.check.slice(1), options).then(
+        () => true,
+        () => false,
+      )
+    expect(await isHealthy()).toBe(false)
+    const isUp = async () => (await isHealthy()) && (await (await fetch(`http://localhost:${port}/`)).text()).includes('<script')
+    expect(await runUntilUp(image.command, options, isUp)).toMatchObject({ code: 0 })
+    expect(image.env['KEEP']).toBe(join(image.root, 'data/lists'))
+  },
+)
 
 const unit = readFileSync(join(DEPLOY, 'flotilla.service'), 'utf8')
 
-test("the systemd unit's command starts and exits cleanly with the unit's environment and no home folder", async () => {
+test.skipIf(!isPosix)("the systemd unit's command starts and exits cleanly with the unit's environment and no home folder", async () => {
   const [, command] = /^ExecStart=(.*)$/m.exec(unit)!
   const [, settings] = /^Environment=(.*)$/m.exec(unit)!
   const port = await freePort()

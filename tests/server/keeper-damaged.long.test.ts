@@ -1,9 +1,12 @@
 /** K20: a kept list is damaged while the server is stopped. The keeper was its only voter, and recovery must need no user action. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
 import { cleanups, newFolder, put } from './folders.ts'
+
+// The tests mostly wait for the keeper's timeouts, so all of them wait at once.
+vi.setConfig({ maxConcurrency: 10 })
 
 type Records = readonly (readonly [key: string, value: Uint8Array])[]
 type Damage = (journal: Records, nodes: Records) => readonly KeyChange[]

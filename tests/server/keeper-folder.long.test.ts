@@ -6,6 +6,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { openRoom } from '../../library/room/open-in-node.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
+import { isPosix } from '../support/platform.ts'
 import {
   changeFile,
   fileIn,
@@ -38,14 +39,14 @@ async function expectServed(server: KeeperServer, expected = lists): Promise<voi
 }
 
 describe.concurrent("a keeper's folder", () => {
-  test('K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700', async () => {
+  test.skipIf(!isPosix)('K30: the lists in a folder written by release 17beb1e open intact, and the folder gets mode 700', async () => {
     const folder = releasedFolder()
     const server = await startKeeper(folder)
     await expectServed(server)
     expect([await server.problems(), modeOf(folder)]).toEqual([{}, 0o700])
   })
 
-  test('K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700', async () => {
+  test.skipIf(!isPosix)('K30: the room in a folder written by release 17beb1e opens intact, and the folder gets mode 700', async () => {
     const [folder, { port }] = [releasedFolder('room'), await startKeeper(newFolder())]
     const opened = await openRoom({ ...COUNTER, link: `http://localhost:${port}/`, folder })
     expect([opened.link.split('#')[1], await opened.do.count(), modeOf(folder)]).toEqual([
@@ -56,7 +57,7 @@ describe.concurrent("a keeper's folder", () => {
     await opened.leave()
   })
 
-  test('K30: a new keeper folder has mode 700', async () => {
+  test.skipIf(!isPosix)('K30: a new keeper folder has mode 700', async () => {
     const folder = newFolder()
     await recordsOf(folder)
     expect(modeOf(folder)).toBe(0o700)
@@ -72,7 +73,7 @@ describe.concurrent("a keeper's folder", () => {
     expect([filesIn(folder), modeOf(folder)]).toEqual(before)
   })
 
-  test('K30: a database opens beside a foreign file, unless LevelDB would delete that file', async () => {
+  test.skipIf(!isPosix)('K30: a database opens beside a foreign file, unless LevelDB would delete that file', async () => {
     const folder = releasedFolder()
     writeFileSync(join(folder, 'notes.txt'), 'Not ours')
     const server = await startKeeper(folder)
@@ -197,7 +198,7 @@ describe.concurrent("a keeper's folder", () => {
     await opened.leave()
   })
 
-  test('K30: a folder that is removed under a running server is reported', async () => {
+  test.skipIf(!isPosix)('K30: a folder that is removed under a running server is reported', async () => {
     const folder = releasedFolder()
     const server = await startKeeper(folder)
     rmSync(folder, { recursive: true })

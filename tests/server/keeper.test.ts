@@ -10,6 +10,8 @@ import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import { startServer, type RunningServer, type ServerOptions } from '../../server/server.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { NodeBrowser, type NodeTab } from '../support/node-tab.ts'
+import { isPosix } from '../support/platform.ts'
+import { bundledProgram } from '../support/server-bundle.ts'
 import { joined } from './fixture.ts'
 
 /** Cleanup functions, called in reverse order after all tests. */
@@ -177,12 +179,12 @@ describe.concurrent('Keeper', () => {
     for (const one of [next, back]) one.close()
   })
 
-  test('`flotilla keep LINK` keeps a list from another process when the server has no keeper', async () => {
+  test.skipIf(!isPosix)('`flotilla keep LINK` keeps a list from another process when the server has no keeper', async () => {
     const { port } = await start({})
     const browser = new NodeBrowser(port)
     const secret = await browser.createList('Tent')
     const tab = await browser.open(secret)
-    const child = spawn(process.execPath, ['--import', 'tsx', 'server/keeper/main.ts', `http://localhost:${port}/#${secret}`], {
+    const child = spawn(process.execPath, [await bundledProgram('keeper/main'), `http://localhost:${port}/#${secret}`], {
       env: { ...process.env, KEEP: emptyFolder() },
       stdio: ['ignore', 'pipe', 'inherit'],
     })

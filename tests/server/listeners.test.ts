@@ -13,6 +13,8 @@ import { describe, expect, test } from 'vitest'
 import { publicUrls, isLocalRequest, localName, reachable } from '../../server/http/public-urls.ts'
 import { ownCertificate, type Certificate } from '../../server/http/certificate.ts'
 import { ended, randomToken, ROOM, start } from './fixture.ts'
+import { isPosix } from '../support/platform.ts'
+import { bundledProgram } from '../support/server-bundle.ts'
 
 async function folder(): Promise<string> {
   const made = await mkdtemp(join(tmpdir(), 'flotilla-'))
@@ -29,14 +31,17 @@ async function site(): Promise<string> {
 const DAY = 24 * 60 * 60 * 1_000
 
 describe('Self-signed certificate', () => {
-  test("the self-signed certificate lists the host names, stays within Apple's validity limit, and has mode 600", async () => {
-    const place = join(await folder(), 'new')
-    const { cert } = await ownCertificate(place, ['localhost', 'anas-laptop.local'])
-    const read = new X509Certificate(cert)
-    expect(read.subjectAltName).toBe('DNS:localhost, DNS:anas-laptop.local')
-    expect((Date.parse(read.validTo) - Date.parse(read.validFrom)) / DAY).toBe(800)
-    expect((await stat(join(place, 'https.pem'))).mode & 0o777).toBe(0o600)
-  })
+  test.skipIf(!isPosix)(
+    "the self-signed certificate lists the host names, stays within Apple's validity limit, and has mode 600",
+    async () => {
+      const place = join(await folder(), 'new')
+      const { cert } = await ownCertificate(place, ['localhost', 'anas-laptop.local'])
+      const read = new X509Certificate(cert)
+      expect(read.subjectAltName).toBe('DNS:localhost, DNS:anas-laptop.local')
+      expect((Date.parse(read.validTo) - Date.parse(read.validFrom)) / DAY).toBe(800)
+      expect((await stat(join(place, 'https.pem'))).mode & 0o777).toBe(0o600)
+    },
+  )
 
   test('the stored certificate is reused until it expires, and a corrupt file is replaced', async () => {
     const place = await folder()
@@ -94,7 +99,7 @@ test('the server process uses the certificate from TLS_CERT and TLS_KEY, and the
     TLS_KEY,
     PUBLIC_URL: 'https://lists.example.org/ours',
   }
-  const child = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts'], {
+  const child = spawn(process.execPath, [await bundledProgram('main')], {
     cwd: join(import.meta.dirname, '../..'),
     env: { ...process.env, ...settings },
     stdio: ['ignore', 'pipe', 'inherit'],

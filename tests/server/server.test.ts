@@ -7,6 +7,7 @@ import { SERVER_LIMITS } from '../../server/signaling/limits.ts'
 import { startServer } from '../../server/server.ts'
 import { LIMITS } from '../../shared/limits.ts'
 import { connect, ended, joined, randomToken, ROOM, said, start, using } from './fixture.ts'
+import { isPosix } from '../support/platform.ts'
 
 // Real sockets on a busy computer need a long timeout.
 vi.setConfig({ testTimeout: 60_000 })
@@ -308,7 +309,8 @@ describe('Startup and shutdown', () => {
     await expect(startServer({ port: (taken.address() as AddressInfo).port, host: 'localhost' })).rejects.toThrow('EADDRINUSE')
   })
 
-  test.each(['SIGTERM', 'SIGINT'] as const)(
+  // Through tsx, as `npm start` runs it. The other tests of the process use a bundle.
+  test.skipIf(!isPosix).each(['SIGTERM', 'SIGINT'] as const)(
     'the server process prints its URL, accepts a join, and exits cleanly on %s',
     async (signal) => {
       const child = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts'], {

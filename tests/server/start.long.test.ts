@@ -9,6 +9,8 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
 import { ended, start } from './fixture.ts'
+import { isPosix } from '../support/platform.ts'
+import { bundledProgram } from '../support/server-bundle.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 
@@ -17,7 +19,7 @@ async function started(env: Readonly<Record<string, string>>): Promise<{ readonl
   const folder = await mkdtemp(join(tmpdir(), 'flotilla-start-'))
   await writeFile(join(folder, 'index.html'), '<!doctype html>')
   ended.push(() => rm(folder, { recursive: true }))
-  const child = spawn(process.execPath, ['--import', 'tsx', 'server/main.ts'], {
+  const child = spawn(process.execPath, [await bundledProgram('main')], {
     cwd: join(import.meta.dirname, '../..'),
     env: { ...process.env, PORT: '0', HTTPS_PORT: '0', STUN_PORT: 'off', DIST: folder, CERTIFICATES: 'off', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -58,16 +60,19 @@ test('on a platform without a LevelDB binary the server names the cause, keeps n
   expect(await health.json()).toMatchObject({ problems: { 'no-keeper': 1 } })
 })
 
-test('without a writable home folder the server still serves https, and warns that the certificate is not stored', async () => {
-  const file = join(await mkdtemp(join(tmpdir(), 'flotilla-home-')), 'file')
-  ended.push(() => rm(join(file, '..'), { recursive: true }))
-  await writeFile(file, '')
-  const { said } = await started({ HOME: file, CERTIFICATES: '' })
-  expect(said).toContain(`The certificate for https cannot be kept in ${join(file, '.flotilla')}`)
-  const port = Number(/"https":(\d+)/.exec(said)![1])
-  const status = new Promise((resolve) => void get({ port, rejectUnauthorized: false }, (answer) => resolve(answer.resume().statusCode)))
-  expect(await status).toBe(200)
-})
+test.skipIf(!isPosix)(
+  'without a writable home folder the server still serves https, and warns that the certificate is not stored',
+  async () => {
+    const file = join(await mkdtemp(join(tmpdir(), 'flotilla-home-')), 'file')
+    ended.push(() => rm(join(file, '..'), { recursive: true }))
+    await writeFile(file, '')
+    const { said } = await started({ HOME: file, CERTIFICATES: '' })
+    expect(said).toContain(`The certificate for https cannot be kept in ${join(file, '.flotilla')}`)
+    const port = Number(/"https":(\d+)/.exec(said)![1])
+    const status = new Promise((resolve) => void get({ port, rejectUnauthorized: false }, (answer) => resolve(answer.resume().statusCode)))
+    expect(await status).toBe(200)
+  },
+)
 
 test('an https port in use is explained at startup, and a public URL that depends on it is not printed', async () => {
   const port = await takenPort()

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { startServer } from '../../server/server.ts'
+import { bundledProgram } from './server-bundle.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 /**
@@ -20,7 +21,7 @@ export interface Site {
   close(): Promise<void>
 }
 
-/** A server in a separate process, as `npm start` runs it, so that it can be killed. */
+/** A server in a separate process, so that it can be killed. */
 export interface SiteProcess extends Site {
   /** Kills the server with SIGKILL, so its sockets are not closed gracefully. */
   kill(): Promise<void>
@@ -102,9 +103,9 @@ export async function spawnServer(
   host = 'localhost',
   within: readonly string[] = [],
   settings: Readonly<Record<string, string>> = {},
-  serverArgs: readonly string[] = PACKED === '' ? ['--import', 'tsx', 'server/main.ts'] : [PACKED],
+  serverArgs?: readonly string[],
 ): Promise<{ readonly child: ChildProcess; readonly port: number }> {
-  const [program, ...rest] = [...within, process.execPath, ...serverArgs]
+  const [program, ...rest] = [...within, process.execPath, ...(serverArgs ?? (await defaultServerArgs()))]
   const child = spawn(program!, rest, {
     cwd: ROOT,
     env: { ...process.env, PORT: String(port), HOST: host, HTTPS_PORT: 'off', KEEP: 'off', DIST: PACKED === '' ? dist : '', ...settings },
@@ -120,6 +121,12 @@ export async function spawnServer(
     })
     child.once('exit', () => reject(new Error(`the server ended before it listened: ${stdout}`)))
   })
+}
+
+/** Tests run the bundle, which starts faster. Benchmarks measure the server as `npm start` runs it. */
+async function defaultServerArgs(): Promise<readonly string[]> {
+  if (PACKED !== '') return [PACKED]
+  return process.env['VITEST'] === undefined ? ['--import', 'tsx', 'server/main.ts'] : [await bundledProgram('main')]
 }
 
 export async function builtPage(): Promise<string> {

@@ -1,0 +1,30 @@
+/** The server's programs as plain JavaScript. A process starts from the bundle in a quarter of the CPU time that it needs through tsx. */
+import { join } from 'node:path'
+import { cachedBuild } from './build-cache.ts'
+
+const ROOT = join(import.meta.dirname, '../..')
+const PROGRAMS = ['main', 'keeper/main', 'keeper/commands'] as const
+const SOURCES = ['server', 'shared', 'client', 'library', 'tsconfig.base.json', 'package-lock.json', 'tests/support/server-bundle.ts']
+
+let bundle: Promise<string> | undefined
+
+/** The path of the bundled `server/<program>.ts`. The bundled server does not find the built page unless DIST is set. */
+export async function bundledProgram(program: (typeof PROGRAMS)[number]): Promise<string> {
+  bundle ??= cachedBuild('server', SOURCES, buildInto)
+  return join(await bundle, `${program}.mjs`)
+}
+
+async function buildInto(outDir: string): Promise<void> {
+  // Imported lazily: Vite loads slowly, and the bundle is usually cached.
+  const { build } = await import('vite')
+  const input = Object.fromEntries(PROGRAMS.map((program) => [program, join(ROOT, 'server', `${program}.ts`)]))
+  const output = { entryFileNames: '[name].mjs', chunkFileNames: '[name]-[hash].mjs' }
+  await build({
+    root: ROOT,
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    ssr: { external: true },
+    build: { ssr: true, outDir, minify: false, target: 'node20', rolldownOptions: { input, output } },
+  })
+}
