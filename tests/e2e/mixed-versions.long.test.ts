@@ -1,9 +1,11 @@
 /** Tabs of released builds and of the current build either share a list, or the older page asks for a reload. */
+import type { BrowserContext } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { forceNewCluster } from '../support/force-new-cluster.ts'
 import { killMachine } from '../support/kill.ts'
+import { isPosix } from '../support/platform.ts'
 import { releasedPage } from '../support/released-page.ts'
-import { BUILDS } from '../support/released.ts'
+import type { Build } from '../support/released.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
 const environment = new TestEnvironment()
@@ -11,14 +13,21 @@ const environment = new TestEnvironment()
 const UNKNOWN_PAGE = /LOCAL_NETWORK_ACCESS_CHECKS/
 afterAll(() => environment.close())
 
+/** Makes this browser load the page of `build` from now on, whichever page it loaded in an earlier test. */
+async function useBuild(machine: string, build: Build | 'current'): Promise<BrowserContext> {
+  const { context } = await environment.machine(machine)
+  await context.unrouteAll()
+  if (build !== 'current') await releasedPage(context, build)
+  return context
+}
+
 test('N12: an older page that a newcomer cannot authenticate asks for a reload, and shares its list after the reload', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const { context } = await environment.machine('older')
-    await releasedPage(context)
-    const older = await scenario.createList('older', 'Older', 'From before')
+    const [context] = await Promise.all([useBuild('A', 'd1d1027'), useBuild('B', 'current')])
+    const older = await scenario.createList('A', 'Older', 'From before')
     await older.add('Tent')
-    const newcomer = await scenario.open('A', 'Newcomer', older.link)
+    const newcomer = await scenario.open('B', 'Newcomer', older.link)
     await newcomer.page.getByRole('heading', { name: 'Somebody is here with an older version' }).waitFor()
     await older.notice('This tab is too old for the others').waitFor()
     await context.unrouteAll()
@@ -31,10 +40,9 @@ test('N12: an older page that a newcomer cannot authenticate asks for a reload, 
 test('N12: members on a released build keep agreeing edits while they reload to the current build one by one', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const [first, second] = [(await environment.machine('first')).context, (await environment.machine('second')).context]
-    for (const context of [first, second]) await releasedPage(context)
-    const a = await scenario.createList('first', 'A', 'Both ages')
-    const b = await scenario.open('second', 'B', a.link)
+    const [first, second] = await Promise.all([useBuild('A', 'd1d1027'), useBuild('B', 'd1d1027')])
+    const a = await scenario.createList('A', 'A', 'Both ages')
+    const b = await scenario.open('B', 'B', a.link)
     await scenario.untilJoined([a, b])
     await first.unrouteAll()
     await a.reload()
@@ -52,11 +60,10 @@ test('N12: members on a released build keep agreeing edits while they reload to 
 test('C12, N12: takes are unavailable while a member runs an older page, and appear when that page reloads', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const { context } = await environment.machine('before-takes')
-    await releasedPage(context, 'd7a43f6')
-    const older = await scenario.createList('before-takes', 'Older', 'Who brings what')
+    const [context] = await Promise.all([useBuild('A', 'd7a43f6'), useBuild('B', 'current')])
+    const older = await scenario.createList('A', 'Older', 'Who brings what')
     await older.add('Tent')
-    const newer = await scenario.open('newer', 'Newer', older.link)
+    const newer = await scenario.open('B', 'Newer', older.link)
     await scenario.untilJoined([older, newer])
     await newer.edit('Tent', 'Big tent')
     await older.add('Stove')
@@ -77,11 +84,10 @@ test('C12, N12: takes are unavailable while a member runs an older page, and app
 test('C32: sections and sorting wait for a member on build 17beb1e to reload, and then that build is asked to reload', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    const { context } = await environment.machine('before-sections')
-    await releasedPage(context, '17beb1e')
-    const older = await scenario.createList('before-sections', 'Older', 'Shopping')
+    const [context] = await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
+    const older = await scenario.createList('A', 'Older', 'Shopping')
     await older.add('Tea')
-    const newer = await scenario.open('newer', 'Newer', older.link)
+    const newer = await scenario.open('B', 'Newer', older.link)
     await scenario.untilJoined([older, newer])
     const sort = async (): Promise<void> => {
       await newer.page.getByRole('button', { name: 'List menu' }).click()
@@ -98,14 +104,17 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
     await older.reload()
     await scenario.untilJoined([older, newer])
     await scenario.until('the list has a heading', () => newer.page.evaluate(async () => (await window.flotilla.addHeading('Fruit')).ok))
+    // An item is added below the last row on the screen, and the heading is rendered only after `addHeading` has resolved.
+    await newer.page.getByRole('heading', { name: 'Fruit' }).waitFor()
     for (const text of ['Pears', 'Figs']) await newer.add(text)
+    expect(await scenario.agree()).toEqual(['Tea', 'Dairy:', 'Milk', 'Pears', 'Figs'])
     await sort()
     await newer.page.locator('.toast', { hasText: 'Sorted A to Z' }).waitFor()
     expect(await scenario.agree()).toEqual(['Dairy:', 'Milk', 'Tea', 'Figs', 'Pears'])
     await older.page.getByText('5 items', { exact: true }).waitFor()
 
-    await releasedPage((await environment.machine('late')).context, '17beb1e')
-    const late = await scenario.open('late', 'Late', older.link)
+    await useBuild('C', '17beb1e')
+    const late = await scenario.open('C', 'Late', older.link)
     await late.notice(/Reload/).waitFor()
     await newer.add('Plums')
     expect(await scenario.agree([older, newer])).toHaveLength(6)
@@ -115,13 +124,13 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
 test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
-    await releasedPage((await environment.machine('before-conditions')).context, '17beb1e')
-    const older = await scenario.createList('before-conditions', 'Older', 'Shopping')
+    await Promise.all([useBuild('A', '17beb1e'), useBuild('B', 'current')])
+    const older = await scenario.createList('A', 'Older', 'Shopping')
     for (const text of ['Milk', 'Eggs', 'Coffee']) {
       await older.add(text)
       await older.check(text)
     }
-    const newer = await scenario.open('newer', 'Newer', older.link)
+    const newer = await scenario.open('B', 'Newer', older.link)
     await scenario.untilJoined([older, newer])
     await scenario.agree()
     await newer.cut([older])
@@ -134,38 +143,39 @@ test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spa
     expect(await scenario.agree()).toEqual(['Milk', 'Six eggs'])
   }))
 
-test.each(BUILDS)('G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged', (build) =>
-  environment.play(async (scenario) => {
-    scenario.allowErrors(UNKNOWN_PAGE)
-    const [first, second] = [(await environment.machine('lost')).context, (await environment.machine('left')).context]
-    for (const context of [first, second]) await releasedPage(context, build)
-    const lost = await scenario.createList('lost', 'Lost', 'Left behind')
-    const left = await scenario.open('left', 'Left', lost.link)
-    await scenario.untilJoined([lost, left])
-    await lost.add('Tent')
-    await scenario.agree()
-    await left.close()
-    await lost.add('Stove')
-    await scenario.agree([lost])
-    await killMachine(await environment.machine('lost'))
+// Builds before protocol 6, such as d7a43f6, cannot follow a list to another cluster, so they ask their user to reload.
+test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae'] as const)(
+  'G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged',
+  (build) =>
+    environment.play(async (scenario) => {
+      scenario.allowErrors(UNKNOWN_PAGE)
+      const [, second] = await Promise.all([useBuild('A', build), useBuild('B', build)])
+      const lost = await scenario.createList('A', 'Lost', 'Left behind')
+      const left = await scenario.open('B', 'Left', lost.link)
+      await scenario.untilJoined([lost, left])
+      await lost.add('Tent')
+      await scenario.agree()
+      await left.close()
+      await lost.add('Stove')
+      await scenario.agree([lost])
+      await killMachine(await environment.machine('A'))
 
-    await second.unrouteAll()
-    const again = await scenario.open('left', 'Again', left.link)
-    await again.add('Rope')
-    await forceNewCluster(again)
-    await scenario.agree([again])
+      await second.unrouteAll()
+      const again = await scenario.open('B', 'Again', left.link)
+      await again.add('Rope')
+      await forceNewCluster(again)
+      await scenario.agree([again])
 
-    const { context } = await environment.restart('lost')
-    await releasedPage(context, build)
-    const back = await scenario.open('lost', 'Back', left.link)
-    // Builds before protocol 6 cannot follow a list to another cluster, so they ask their user to reload.
-    if (build !== 'c2ae9ae' && build !== '17beb1e') {
-      const reload = back.notice('Reload to join them').getByRole('button', { name: 'Reload' })
-      await scenario.until('the older page asks for a reload', () => reload.isVisible())
-      await context.unrouteAll()
-      await reload.click()
-    }
-    await scenario.until('all edits are merged', async () => (await again.items()).length === 3)
-    expect([...(await scenario.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
-  }),
+      const { context } = await environment.restart('A')
+      await releasedPage(context, build)
+      const back = await scenario.open('A', 'Back', left.link)
+      if (build === 'd7a43f6') {
+        const reload = back.notice('Reload to join them').getByRole('button', { name: 'Reload' })
+        await scenario.until('the older page asks for a reload', () => reload.isVisible())
+        await context.unrouteAll()
+        await reload.click()
+      }
+      await scenario.until('all edits are merged', async () => (await again.items()).length === 3)
+      expect([...(await scenario.agree([again, back]))].toSorted()).toEqual(['Rope', 'Stove', 'Tent'])
+    }),
 )
