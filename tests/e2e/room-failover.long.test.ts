@@ -55,7 +55,7 @@ test.skipIf(!isPosix)('races for a seat each have one winner while leaders are c
         await environment.restart(gone)
       } else await tabs.get(gone)!.page.close()
       // Puppeteer may leave a call to a closed page unanswered.
-      asked.set(gone, Promise.race([asked.get(gone), null]))
+      asked.set(gone, Promise.race([asked.get(gone)!, Promise.resolve(null)]))
       tabs.set(gone, await open(gone, `${gone}${seat}`, link))
       await untilAllAreHere()
     }
