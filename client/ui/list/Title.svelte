@@ -275,6 +275,14 @@
     font-weight: 600;
     color: var(--pending);
   }
+  /* The message may wrap, so it takes over the two lines that `.since` reserves. Otherwise the rows would move when copying ends. */
+  .about:has(.copying) {
+    align-content: start;
+    min-height: 3.75rem;
+  }
+  .about:has(.copying) + .since {
+    min-height: 0;
+  }
   .copying {
     font-size: 1.0625rem;
     line-height: 1.2;
