@@ -34,11 +34,12 @@ export async function openLong(open: OpenPage, count = COUNT, phone = false): Pr
 export const holdIdleCallbacks = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const real = window.requestIdleCallback.bind(window)
-    const waiting: IdleRequestCallback[] = []
-    window.requestIdleCallback = (work) => waiting.push(work)
+    const waiting: Parameters<typeof real>[] = []
+    window.requestIdleCallback = (...request) => waiting.push(request)
     window.idle = () => {
       window.requestIdleCallback = real
-      for (const work of waiting) real(work)
+      // The timeout matters: a page that draws no frames may never get an idle period.
+      for (const request of waiting) real(...request)
     }
   })
 

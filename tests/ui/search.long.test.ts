@@ -44,7 +44,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     expect(box.y).toBeGreaterThanOrEqual(0)
     expect(box.y + box.height).toBeLessThanOrEqual(60)
     if (phone) expect(box.width).toBeGreaterThan(150)
-    expect(await field(page).evaluate((input) => input === document.activeElement)).toBe(true)
+    await expect.poll(() => field(page).evaluate((input) => input === document.activeElement)).toBe(true)
     await page.keyboard.type('WATER filter')
     await expect.poll(() => shown(page)).toEqual(['Water filter'])
     await page.getByText('1 of 72').waitFor()
@@ -65,7 +65,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     await page.keyboard.press('Enter')
     const row = page.locator('[data-item]').getByText(text, { exact: true })
     await expect.poll(() => row.evaluate((row) => row.getBoundingClientRect().bottom <= window.innerHeight)).toBe(true)
-    expect(await field(page).count()).toBe(search === '' ? 0 : 1)
+    await expect.poll(() => field(page).count()).toBe(search === '' ? 0 : 1)
   })
 
   test('search highlights its matches until it is closed', async () => {
@@ -87,7 +87,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     const page = await openPage('state=list')
     await page.keyboard.press('/')
     await page.keyboard.type('cartridges stove')
-    expect(await page.locator('[data-item] .text').allInnerTexts()).toEqual(['Camping stove and two gas cartridges'])
+    await expect.poll(() => page.locator('[data-item] .text').allInnerTexts()).toEqual(['Camping stove and two gas cartridges'])
   })
 
   test('search finds hidden done items, and hides the "Delete done" button below the list', async () => {
@@ -98,7 +98,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     await page.getByRole('checkbox', { name: 'Sunscreen' }).waitFor({ state: 'attached' })
     expect(await page.getByRole('button', { name: /^Delete .*done$/ }).count()).toBe(0)
     await page.getByRole('button', { name: 'List menu' }).click()
-    expect(await page.getByRole('menuitem', { name: 'Delete 4 done' }).count()).toBe(1)
+    await expect.poll(() => page.getByRole('menuitem', { name: 'Delete 4 done' }).count()).toBe(1)
   })
 
   test('a search without results offers to add the query as an item', async () => {

@@ -11,7 +11,6 @@ const DAIRY_FIRST = 'Birthday Dairy Oat Butter Greek Fruit Bananas Tomatoes Lemo
 
 async function open(phone = false): Promise<Page> {
   const page = await openPage('state=sections', phone)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   return page
 }
 const row = (page: Page, id: string): Locator => page.locator(`[data-item="${id}"]`)
@@ -37,12 +36,14 @@ async function dragTo(page: Page, id: string, to: { x: number; y: number }): Pro
 describe('sections', { timeout: 30_000 }, () => {
   test('a heading has no checkbox, counts hidden items too, and is edited and deleted like an item', async () => {
     const page = await open()
-    expect(await page.getByRole('heading', { level: 2 }).allInnerTexts()).toEqual(['Fruit and vegetables', 'Dairy', 'Bakery', 'Household'])
+    await expect
+      .poll(() => page.getByRole('heading', { level: 2 }).allInnerTexts())
+      .toEqual(['Fruit and vegetables', 'Dairy', 'Bakery', 'Household'])
     expect(await box(page, 'Dairy').count()).toBe(0)
     await page.getByRole('button', { name: 'Hide 3 done' }).click()
     await box(page, 'Oat').press('Space')
     await row(page, 'Dairy').getByText('2 of 3', { exact: true }).waitFor()
-    expect(await row(page, 'Dairy').ariaSnapshot()).toContain('2 of 3 items done')
+    await expect.poll(() => row(page, 'Dairy').ariaSnapshot()).toContain('2 of 3 items done')
     await fold(page, 'Dairy').press('Enter')
     await page.keyboard.type(' aisle')
     await page.keyboard.press('Escape')
@@ -63,7 +64,7 @@ describe('sections', { timeout: 30_000 }, () => {
     expect(await page.evaluate(() => window.fake.actions)).toEqual([])
     await page.reload()
     await rows(page).toBe(DAIRY_FOLDED)
-    expect(await fold(page, 'Dairy').getAttribute('aria-expanded')).toBe('false')
+    await expect.poll(() => fold(page, 'Dairy').getAttribute('aria-expanded')).toBe('false')
   })
 
   test('search, print and a copied selection include folded items', async () => {

@@ -30,10 +30,10 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await page.keyboard.press('Enter')
     await page.keyboard.type('not ')
     await expect.poll(texts).toEqual(['Tent,', '', SECOND, 'Head torches, one each'])
-    expect(await field()).toBe('not |the big one')
+    await expect.poll(field).toBe('not |the big one')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(['Tent,', 'not the big one', SECOND, 'Head torches, one each'])
-    expect(await actions()).toEqual(['paste', 'edit'])
+    await expect.poll(actions).toEqual(['paste', 'edit'])
   })
 
   test('a second Enter before the split item appears adds no duplicate', async () => {
@@ -59,7 +59,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await page.keyboard.type('not ')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(['Tent, not the big one', SECOND, 'Head torches, one each', 'Sleeping bags × 4'])
-    expect(await actions()).toEqual(['paste', 'join', 'edit'])
+    await expect.poll(actions).toEqual(['paste', 'join', 'edit'])
   })
 
   test('a new row that is not yet an item can be split and joined', async () => {
@@ -72,7 +72,7 @@ describe('UI 7 while typing', { timeout: 60_000 }, () => {
     await expect.poll(field).toBe('|kite')
     await expect.poll(texts).toEqual([FIRST, 'Rope', SECOND, 'Head torches, one each'])
     await page.keyboard.press('Backspace')
-    expect(await field()).toBe('Rope |kite')
+    await expect.poll(field).toBe('Rope |kite')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual([FIRST, 'Rope kite', SECOND, 'Head torches, one each'])
   })
@@ -86,9 +86,9 @@ test('an open field with no typed changes shows a remote edit and keeps the care
   await expect.poll(field).toBe('Tent|s, both')
   await page.keyboard.type('!')
   await page.keyboard.press('Escape')
-  expect(await page.evaluate(() => window.fake.actions)).toEqual([
-    { do: 'edit', id: 's1.1', revision: 7, was: 'Tents, both', text: 'Tent!s, both' },
-  ])
+  await expect
+    .poll(() => page.evaluate(() => window.fake.actions))
+    .toEqual([{ do: 'edit', id: 's1.1', revision: 7, was: 'Tents, both', text: 'Tent!s, both' }])
 })
 
 test('a click edits the pressed row even if closing an empty new row above shifts it', { timeout: 60_000 }, async () => {

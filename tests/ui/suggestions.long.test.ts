@@ -51,27 +51,27 @@ async function enter(page: Page, ...lines: readonly string[]): Promise<void> {
 test('Enter adds the typed text unless an arrow key has chosen a suggestion, and Escape closes the suggestions first', TEST, async () => {
   const page = await secondWeek()
   await page.keyboard.type('mi')
-  expect(await options(page)).toEqual(['Milk\nDairy', 'Mint\nHerbs'])
+  await expect.poll(() => options(page)).toEqual(['Milk\nDairy', 'Mint\nHerbs'])
   await page.getByRole('option').first().hover()
   await page.keyboard.press('Enter')
   expect(await rows(page)).toBe('Dairy: Herbs: Bakery: mi')
 
   await page.keyboard.type('min')
   await page.keyboard.press('Escape')
-  expect(await addBox(page).getAttribute('aria-expanded')).toBe('false')
+  await expect.poll(() => addBox(page).getAttribute('aria-expanded')).toBe('false')
   await page.keyboard.press('ArrowDown')
   expect(await addBox(page).getAttribute('aria-activedescendant')).toBe(
     await page.getByRole('option', { selected: true }).getAttribute('id'),
   )
-  expect(await addBox(page).inputValue()).toBe('min')
+  await expect.poll(() => addBox(page).inputValue()).toBe('min')
   await page.keyboard.press('Enter')
-  expect(await rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi')
-  expect(await page.locator('.toast').innerText()).toMatch(/Added “.?Mint.?” to .?Herbs/)
+  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi')
+  await expect.poll(() => page.locator('.toast').innerText()).toMatch(/Added “.?Mint.?” to .?Herbs/)
 
   await page.keyboard.type('mil')
   await page.keyboard.press('ArrowDown')
   await enter(page, 'd')
-  expect(await rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi mild')
+  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Mint Bakery: mi mild')
 })
 
 test('suggestions appear during IME composition and leave its keys and text alone', TEST, async () => {
@@ -80,10 +80,10 @@ test('suggestions appear during IME composition and leave its keys and text alon
   await cdp.send('Input.imeSetComposition', { text: '牛乳', selectionStart: 2, selectionEnd: 2 })
   for (const key of ['ArrowDown', 'Escape', 'Enter'])
     await cdp.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, windowsVirtualKeyCode: 229 })
-  expect(await page.getByRole('option', { selected: false }).count()).toBe(1)
+  await expect.poll(() => page.getByRole('option', { selected: false }).count()).toBe(1)
   await cdp.send('Input.insertText', { text: '牛乳' })
   await page.keyboard.press('Enter')
-  expect(await rows(page)).toBe('Dairy: Herbs: Bakery: 牛乳')
+  await expect.poll(() => rows(page)).toBe('Dairy: Herbs: Bakery: 牛乳')
 })
 
 test('on a phone the suggestions are above the box, and a tap adds one and keeps the focus', TEST, async () => {
@@ -98,20 +98,20 @@ test('on a phone the suggestions are above the box, and a tap adds one and keeps
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2)
     await page.getByRole('checkbox', { name: text }).waitFor()
   }
-  expect(await rows(page)).toBe('Dairy: Milk Herbs: Mint Bakery:')
-  expect(await addBox(page).evaluate((field) => field === document.activeElement)).toBe(true)
+  await expect.poll(() => rows(page)).toBe('Dairy: Milk Herbs: Mint Bakery:')
+  await expect.poll(() => addBox(page).evaluate((field) => field === document.activeElement)).toBe(true)
 })
 
 test('typed lines go below the heading typed last, which is added only once, unless they are remembered', TEST, async () => {
   const page = await secondWeek()
   await enter(page, '# Tins', 'Beans', 'herbs:', 'Dill', 'milk', 'Sage', 'Frozen:', 'Peas')
-  expect(await rows(page)).toBe('Dairy: milk Herbs: Dill Sage Bakery: Tins: Beans Frozen: Peas')
+  await expect.poll(() => rows(page)).toBe('Dairy: milk Herbs: Dill Sage Bakery: Tins: Beans Frozen: Peas')
 })
 
 test('remembered lines among pasted ones return to their sections in one action', TEST, async () => {
   const page = await secondWeek()
   await page.keyboard.insertText('Mint\nRolls\nMilk')
-  expect(await rows(page)).toBe('Dairy: Milk Herbs: Mint Bakery: Rolls')
+  await expect.poll(() => rows(page)).toBe('Dairy: Milk Herbs: Mint Bakery: Rolls')
   expect(await page.evaluate(() => window.fake.actions.length)).toBe(1)
 })
 
@@ -122,7 +122,7 @@ test('a heading can be typed into a new row', TEST, async () => {
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')
   await enter(page, 'Tins:', 'Beans', 'Dairy:', 'Butter')
-  expect(await rows(page)).toBe('Dairy: Butter Herbs: Bakery: Rolls Tins: Beans')
+  await expect.poll(() => rows(page)).toBe('Dairy: Butter Herbs: Bakery: Rolls Tins: Beans')
 })
 
 test('Clear suggestions asks first and says what stays', TEST, async () => {
@@ -132,5 +132,5 @@ test('Clear suggestions asks first and says what stays', TEST, async () => {
   await page.getByRole('dialog').getByText('Deleted items and the history are not erased').waitFor()
   expect(await page.evaluate(() => window.fake.actions)).toEqual([])
   await page.getByRole('button', { name: 'Clear', exact: true }).click()
-  expect(await page.evaluate(() => window.fake.actions)).toEqual([{ do: 'clear-suggestions' }])
+  await expect.poll(() => page.evaluate(() => window.fake.actions)).toEqual([{ do: 'clear-suggestions' }])
 })

@@ -38,13 +38,13 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
     for (const media of ['screen', 'print'] as const) {
       await page.emulateMedia({ media })
       expect((await sides(page, '[data-item] .text > span')).slice(0, 3)).toEqual(['left', 'left', 'left'])
-      expect(await boxes()).toBe(1)
+      await expect.poll(boxes).toBe(1)
     }
     const name = page.getByRole('heading', { level: 1 })
     const [title, words] = [(await name.boundingBox())!, (await name.getByText('רשימת').boundingBox())!]
     expect(Math.round(words.x)).toBe(Math.round(title.x))
-    expect(await sides(page, 'h1 [dir=auto]')).toEqual(['left'])
-    expect(await name.locator('[dir=auto]').evaluate((name) => getComputedStyle(name).direction)).toBe('rtl')
+    await expect.poll(() => sides(page, 'h1 [dir=auto]')).toEqual(['left'])
+    await expect.poll(() => name.locator('[dir=auto]').evaluate((name) => getComputedStyle(name).direction)).toBe('rtl')
   })
 
   test('a text field takes the direction of the text typed into it', async () => {
@@ -55,14 +55,14 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
         .locator('textarea')
         .and(page.getByLabel(label))
         .evaluate((field) => getComputedStyle(field).direction)
-    expect(await directionOf(`Edit ${HEBREW}`)).toBe('rtl')
+    await expect.poll(() => directionOf(`Edit ${HEBREW}`)).toBe('rtl')
     await page.keyboard.press('Escape')
     for (const [text, direction] of [
       ['שלום', 'rtl'],
       ['Bread.', 'ltr'],
     ] as const) {
       await page.getByRole('combobox', { name: 'Add an item' }).fill(text)
-      expect(await directionOf('Add an item')).toBe(direction)
+      await expect.poll(() => directionOf('Add an item')).toBe(direction)
     }
   })
 
@@ -71,9 +71,9 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: HEBREW }).press('Delete')
     const note = page.locator('.toast span')
     await note.waitFor()
-    expect(await note.innerText()).toBe(`Deleted “${HEBREW}”`)
+    await expect.poll(() => note.innerText()).toBe(`Deleted “${HEBREW}”`)
     const theirs = note.locator('bdi[translate=no]')
-    expect(await theirs.innerText()).toBe(HEBREW)
+    await expect.poll(() => theirs.innerText()).toBe(HEBREW)
     // The closing quotation mark is to the right of the whole quoted text.
     const right = await theirs.evaluate((words) => [
       words.getBoundingClientRect().right,

@@ -47,7 +47,7 @@ describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
     await page.keyboard.type('Mil')
     await page.getByRole('button', { name: 'Undo' }).click()
     await expect.poll(field).toBe('Bread\nMil|')
-    expect(await texts()).toEqual([])
+    await expect.poll(texts).toEqual([])
   })
 
   test.each([
@@ -95,7 +95,7 @@ describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
       await page.evaluate((words) => navigator.clipboard.writeText(words), where === 'the name' ? ' wrong\nwords' : ' wrong words\n')
       await page.keyboard.press('Control+v')
-      expect(await field()).toMatch(/ and dice wrong words\|$/)
+      await expect.poll(field).toMatch(/ and dice wrong words\|$/)
       await page.keyboard.press('Control+z')
       await expect.poll(field).toBe(typed)
     },

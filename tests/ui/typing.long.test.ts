@@ -39,9 +39,9 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
     await box().focus()
     await breakLine('Milk')
     await expect.poll(async () => (await texts()).at(-1)).toBe('Milk')
-    expect(await box().inputValue()).toBe('')
+    await expect.poll(() => box().inputValue()).toBe('')
     await breakLine()
-    expect(await box().inputValue()).toBe('')
+    await expect.poll(() => box().inputValue()).toBe('')
     await page.getByText('Playing cards').click()
     await page.keyboard.press('End')
     await breakLine(' and dice')
@@ -61,7 +61,7 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
     if (phone) await button.tap()
     else await button.press('Enter')
     await expect.poll(texts).toEqual(['Milk'])
-    expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
+    await expect.poll(() => box().evaluate((field) => field === document.activeElement)).toBe(true)
   })
 
   test('the Add button submits an unfinished IME composition once', async () => {
@@ -71,7 +71,7 @@ describe('a virtual keyboard that sends no Enter key event', { timeout: TEST_MS 
     await cdp.send('Input.imeSetComposition', { text: 'Milk', selectionStart: 4, selectionEnd: 4 })
     await page.getByRole('button', { name: 'Add', exact: true }).tap()
     await expect.poll(texts).toEqual(['Milk'])
-    expect(await box().inputValue()).toBe('')
+    await expect.poll(() => box().inputValue()).toBe('')
   })
 })
 
@@ -107,7 +107,9 @@ describe('on a phone', { timeout: TEST_MS }, () => {
           return field.y + field.height < (await page.locator('.toast').boundingBox())!.y
         })
         .toBe(true)
-      expect(await bar.getByRole('button').allInnerTexts()).toEqual(['Tick', 'I’m on it', 'Move up', 'Move down', 'Delete', 'OK'])
+      await expect
+        .poll(() => bar.getByRole('button').allInnerTexts())
+        .toEqual(['Tick', 'I’m on it', 'Move up', 'Move down', 'Delete', 'OK'])
     },
   )
 })
@@ -119,7 +121,7 @@ test('on a wide screen, a visible row does not move when editing starts', { time
   const before = await row.boundingBox()
   await row.getByText('Tent, the big one').click()
   await frames()
-  expect(await typedIn()).toBe('Tent, the big one')
+  await expect.poll(typedIn).toBe('Tent, the big one')
   expect(await page.locator('[data-item]:has(textarea)').boundingBox()).toEqual(before)
 })
 
@@ -144,8 +146,8 @@ test.each([
       [key, 'n'],
     )
     await frames()
-    expect(await actions()).toEqual([where === 'the name' ? 'rename' : 'add'])
-    expect(await box().evaluate((field) => field === document.activeElement)).toBe(true)
+    await expect.poll(actions).toEqual([where === 'the name' ? 'rename' : 'add'])
+    await expect.poll(() => box().evaluate((field) => field === document.activeElement)).toBe(true)
   },
 )
 
@@ -162,16 +164,18 @@ test(
     }
     await openNameSheet()
     await page.keyboard.type('Umber')
-    expect(await typedIn()).toBe('Umber')
+    await expect.poll(typedIn).toBe('Umber')
     await page.keyboard.press('Enter')
     await openNameSheet()
     await page.keyboard.type('Cobalt')
     await page.keyboard.press('Enter')
     await frames()
-    expect(await page.evaluate(() => window.fake.actions)).toEqual([
-      { do: 'call-me', name: 'Umber' },
-      { do: 'call-me', name: '' },
-    ])
+    await expect
+      .poll(() => page.evaluate(() => window.fake.actions))
+      .toEqual([
+        { do: 'call-me', name: 'Umber' },
+        { do: 'call-me', name: '' },
+      ])
   },
 )
 
@@ -180,7 +184,7 @@ test('done items stay hidden across a reload, and items ticked later are hidden 
   await page.getByRole('button', { name: 'Hide 4 done' }).click()
   await reload()
   await page.getByRole('button', { name: 'Show 4 done' }).waitFor()
-  expect(await texts()).toHaveLength(8)
+  await expect.poll(texts).toHaveLength(8)
   await page.getByRole('checkbox', { name: 'Water filter' }).press('Space')
   await page.getByRole('button', { name: 'Show 5 done' }).click()
   await expect.poll(texts).toHaveLength(12)

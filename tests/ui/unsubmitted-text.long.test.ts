@@ -52,7 +52,7 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
       if (where === 'the add box') await page.keyboard.press('Enter')
       await frames()
       const sent = { 'the add box': 'add', 'an item': 'edit', 'an open line': 'add', 'the name': 'rename' }[where]
-      expect(await actions()).toEqual([sent])
+      await expect.poll(actions).toEqual([sent])
       await reload()
       expect(await box().inputValue()).toBe('')
       expect(await actions()).toEqual([])
@@ -92,7 +92,7 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
     await expect.poll(() => other.inputValue()).toBe('')
     await other.fill('Tent')
     await reload()
-    expect(await box().inputValue()).toBe('Rope')
+    await expect.poll(() => box().inputValue()).toBe('Rope')
     expect(await other.inputValue()).toBe('Tent')
     await next.close()
   })
@@ -104,7 +104,7 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
     const copied = copy.getByRole('combobox', { name: 'Add an item', exact: true })
     await expect.poll(() => copied.inputValue()).toBe('')
     await reload()
-    expect(await box().inputValue()).toBe('Rope')
+    await expect.poll(() => box().inputValue()).toBe('Rope')
     await copy.close()
   })
 
@@ -117,11 +117,11 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
       window.fake.remote((items) => items.map((item) => (item.text === 'Playing cards' ? { ...item, text: 'Chess', revision: 5 } : item))),
     )
     await frames()
-    expect(await typedIn()).toBe('Playing cards!')
+    await expect.poll(typedIn).toBe('Playing cards!')
     await page.keyboard.press('Escape')
-    expect(await page.evaluate(() => window.fake.actions)).toEqual([
-      { do: 'edit', id: 's1.10', revision: 1, was: 'Playing cards', text: 'Playing cards!' },
-    ])
+    await expect
+      .poll(() => page.evaluate(() => window.fake.actions))
+      .toEqual([{ do: 'edit', id: 's1.10', revision: 1, was: 'Playing cards', text: 'Playing cards!' }])
   })
 
   test('a new row keeps its position and text when the item above it is deleted', async () => {
@@ -130,7 +130,7 @@ describe('unsubmitted text', { timeout: TEST_MS }, () => {
     await page.keyboard.type('Dice')
     await page.evaluate(() => window.fake.remote((items) => items.filter((item) => item.text !== 'Playing cards')))
     await frames()
-    expect(await typedIn()).toBe('Dice')
+    await expect.poll(typedIn).toBe('Dice')
     await page.keyboard.press('Escape')
     await expect.poll(texts).toEqual(expect.arrayContaining(['Dice']))
     expect((await texts()).slice(-3)).toEqual(['Dice', 'Sunscreen', 'Oats, raisins, honey'])

@@ -51,7 +51,7 @@ test('a keyboard-only user can add, tick, edit, reorder, delete, undo, search an
     await press('Escape')
     await expect.poll(() => page.getByRole('dialog').count()).toBe(0)
   }
-  expect(await page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
+  await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).not.toBe('BODY')
 })
 
 test('items can be added, ticked, moved and deleted using only ARIA roles and names', { timeout: 60_000 }, async () => {
@@ -74,5 +74,5 @@ test('items can be added, ticked, moved and deleted using only ARIA roles and na
   await page.getByRole('button', { name: 'List menu' }).press('Enter')
   await page.getByRole('menuitem', { name: 'Delete 1 done' }).press('Enter')
   await expect.poll(() => shown(page)).toEqual(['Tea'])
-  expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('Game night')
+  await expect.poll(() => page.getByRole('heading', { level: 1 }).innerText()).toBe('Game night')
 })
