@@ -168,6 +168,32 @@ test('replacing waits for a majority, and a device that is left out continues it
     expect(await scenario.agree([ann])).toEqual(['Tent'])
   }))
 
+test('a reload right after confirming resumes the replacement', () =>
+  environment.play(async (scenario) => {
+    const [ann, ben] = (await scenario.cluster(['ann', 'ben'], 'Chores')) as [Tab, Tab]
+    const oldLink = ann.page.url()
+    await ann.add('Dishes')
+    await scenario.agree()
+    await openConfirmation(ann)
+    await ann.page.evaluate((working) => {
+      const observer = new MutationObserver(() => document.body.textContent.includes(working) && location.reload())
+      observer.observe(document.body, { subtree: true, characterData: true, childList: true })
+    }, TEXTS.working)
+    await Promise.all([ann.page.waitForEvent('load'), button(ann, TEXTS.action).click()])
+    await ann.page.getByText(TEXTS.isNew).waitFor()
+    expect([ann.page.url() === oldLink, await scenario.agree([ann])]).toEqual([false, ['Dishes']])
+    await ben.notice(/replaced/).waitFor()
+  }))
+
+test('of two users who replace the link at once, one gets the new link and the other is told so', () =>
+  environment.play(async (scenario) => {
+    const tabs = await scenario.cluster(['ann', 'ben'], 'Party')
+    for (const tab of tabs) await openConfirmation(tab)
+    await Promise.all(tabs.map((tab) => button(tab, TEXTS.action).dispatchEvent('click')))
+    const outcomes = await Promise.all(tabs.map(({ page }) => page.getByText(TEXTS.isNew).or(page.getByText(TEXTS.tooLate)).textContent()))
+    expect(new Set(outcomes)).toEqual(new Set([`${TEXTS.tooLate} ${TEXTS.readOnly}`, TEXTS.isNew]))
+  }))
+
 test('a guest cannot replace the link, and keeps its only copy open when it pastes the new one', () =>
   environment.play(async (scenario) => {
     const ann = await scenario.createList('ann', 'Ann', 'Potluck')
