@@ -25,7 +25,7 @@ const FOLDERS = [
 ]
 /** Left out: tests that read SPEC.md, measure time, or are only about keys. */
 const LEFT_OUT = ['raft/spec.test.ts', 'list/speed.test.ts', 'wire/keys.test.ts']
-/** For mutants in the server: its own tests have real sockets. */
+/** For mutants in the server or the keeper: these tests have real sockets. */
 const OF_SERVER = ['contract/keeper.test.ts', 'server/keeper.test.ts']
 /** These mock modules, which would affect the tests after them. */
 const ALONE = ['list/model.test.ts']
@@ -105,7 +105,8 @@ function batches(all: readonly TestSpecification[], patches: readonly Patch[]): 
   }
   const rank = (path: string): number => FOLDERS.findIndex((folder) => path.startsWith(`${folder}/`))
   const isInServer = patches.some(({ file }) => file.startsWith('server/'))
-  const fitting = all.filter((one) => OF_SERVER.includes(pathOf(one)) === isInServer)
+  const isInKeeper = patches.some(({ file }) => file.startsWith('shared/keeper/'))
+  const fitting = all.filter((one) => (OF_SERVER.includes(pathOf(one)) ? isInServer || isInKeeper : !isInServer))
   const inOrder = fitting.toSorted((a, b) => rank(pathOf(a)) - rank(pathOf(b)) || (pathOf(a) < pathOf(b) ? -1 : 1))
   return [0, 1, 2, 3].map((far) => inOrder.filter((one) => distance(pathOf(one)) === far)).filter(({ length }) => length > 0)
 }
