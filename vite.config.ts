@@ -14,6 +14,12 @@ import type { TestSequencer, TestSpecification, Vitest } from 'vitest/node'
 /** The estimate for a `*.long.test.ts` file that has not run yet. */
 const LONG_MS = 60_000
 
+/** Timeouts only catch tests that hang. `npm test` raises them for the files that it runs at a low priority. */
+function timeouts(ms: number): { readonly testTimeout: number; readonly hookTimeout: number } {
+  const timeout = Number(process.env['FLOTILLA_TIMEOUT_MS'] ?? ms)
+  return { testTimeout: timeout, hookTimeout: timeout }
+}
+
 /** Starts the test files that take longest first, so that no core waits for the last one. */
 class LongestFirst implements TestSequencer {
   readonly #vitest: Vitest
@@ -80,22 +86,19 @@ export default defineConfig({
         test: {
           name: 'unit',
           root: '.',
-          // Generous: these timeouts only catch tests that hang.
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          ...timeouts(60_000),
           // Everything that no other project has, so that the tests of a new folder cannot be forgotten.
           include: ['tests/**/*.test.ts', '!tests/{sim,spec,explore,e2e,machines,soak}/**'],
         },
       },
-      { extends: true, test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], testTimeout: 600_000 } },
+      { extends: true, test: { name: 'sim', root: '.', include: ['tests/{sim,spec,explore}/**/*.test.ts'], ...timeouts(600_000) } },
       {
         extends: true,
         test: {
           name: 'e2e',
           root: '.',
           include: ['tests/e2e/**/*.test.ts'],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
+          ...timeouts(120_000),
         },
       },
       { extends: true, test: { name: 'machines', root: '.', include: ['tests/machines/**/*.test.ts'], hookTimeout: 120_000 } },

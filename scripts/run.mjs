@@ -8,6 +8,8 @@ import { fileURLToPath } from 'node:url'
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const GRACE_MS = 5_000
+/** About a third of a normal process's share. With less, browsers starve the background, which then runs alone at the end. */
+const BACKGROUND_NICE = 5
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 const running = new Set()
 const windows = process.platform === 'win32'
@@ -71,11 +73,10 @@ export async function inParallel(jobs, width) {
 }
 
 function lowerPriority(pid) {
-  const nice = constants.priority.PRIORITY_BELOW_NORMAL
-  setPriority(pid, nice)
+  setPriority(pid, BACKGROUND_NICE)
   try {
     // Linux shares the CPU between sessions first, and a detached child has its own session. See "autogroup" in sched(7).
-    writeFileSync(`/proc/${pid}/autogroup`, String(nice))
+    writeFileSync(`/proc/${pid}/autogroup`, String(BACKGROUND_NICE))
   } catch {
     // This system has no autogroups.
   }

@@ -44,6 +44,8 @@ const SELF_TEST = '**/*.self.test.ts'
 const LEFT_OUT = { quick: [LONG, SEARCH, SELF_TEST], all: [SEARCH, SELF_TEST], search: [SELF_TEST] }
 /** The files of `--search`, unless others are chosen. */
 const SEARCHED = ['tests/sim/', 'tests/fuzz/', '.search.test.ts']
+/** A file at a low priority may get a small share of a core, so only the stage's limit says that it hangs. */
+const PATIENT = { FLOTILLA_TIMEOUT_MS: String(LIMIT_MS) }
 const LOG = join(ROOT, 'artefacts', 'test.log')
 
 const NOTHING = { passed: 0, failed: 0, skipped: 0 }
@@ -120,7 +122,7 @@ function plan(browsers, env) {
     if (cli.files.length > 0) return chosen()
     const gallery = await buildGallery()
     const files = pureFiles()
-    const options = ['--maxWorkers=2', ...SHARING, `--testTimeout=${10 * 60_000}`, ...files]
+    const options = ['--maxWorkers=2', ...SHARING, ...files]
     const pure = beside(() => vitest(['unit'], options, env, { patient: true }))
     // Start the simulations now, to overlap them with the unit tests. With `--bail` they wait, because they may never be needed.
     if (stages.has('sim') && stages.has('e2e') && !cli.bail) void simBeside()
@@ -191,7 +193,7 @@ async function vitest(projects, more, env, { mayBeEmpty = false, ...options } = 
     appendFileSync(LOG, chunk)
     if (cli.verbose) process.stdout.write(chunk)
   }
-  const settings = { env: { ...env, FLOTILLA_TALLY: file }, limitMs: LIMIT_MS, capture: true, onOutput }
+  const settings = { env: { ...env, ...(options.patient && PATIENT), FLOTILLA_TALLY: file }, limitMs: LIMIT_MS, capture: true, onOutput }
   const { code, late, output } = await run(command, { ...settings, ...options })
   const tally = readTally(file)
   rmSync(folder, { recursive: true })

@@ -51,7 +51,7 @@ describe('zip archive import', () => {
     const takeout = zip({ 'Keep/photo.jpg': randomBytes(FILE_BYTES + MB), 'Keep/Trip.txt': 'Tent' }, 0)
     expect(await listsOf('takeout.zip', takeout)).toEqual(['Trip: Tent'])
     expect(await listsOf('outer.zip', zip({ 'Part-1.zip': takeout }))).toEqual(['Trip: Tent'])
-  }, 60_000)
+  })
 
   test('nested archives and workbooks share one size limit', async () => {
     const inner = zip({ 'a.txt': 'a'.repeat(7 * MB) })
@@ -60,13 +60,13 @@ describe('zip archive import', () => {
     expect(await read('a.zip', zip({ '1.zip': inner, '2.zip': inner, '3.xlsx': workbook({ A: [['a'.repeat(7 * MB)]] }) }))).toBe(
       'too-large',
     )
-  }, 60_000)
+  })
 
   test('a falsely declared size neither evades the limit nor truncates the text', async () => {
     const declaringFourBytes = (text: string): Uint8Array => withRecord(zip({ 'a.txt': text }), (record) => record.writeUInt32LE(4, 24))
     expect(await listsOf('a.zip', declaringFourBytes('Milk\nEggs'))).toEqual(['a: Milk | Eggs'])
     expect(await read('a.zip', declaringFourBytes('a'.repeat(FILE_BYTES + 1)))).toBe('too-large')
-  }, 60_000)
+  })
 
   test('an archive with a password is refused', async () => {
     expect(
@@ -118,7 +118,7 @@ describe('Excel workbook import', () => {
     const rows = (cell: string): string[][] => Array.from({ length: 50_000 }, () => [cell])
     expect(await read('a.xlsx', workbook({ A: rows('Rye') }))).toBe('too-many-items')
     expect(await listsOf('a.xlsx', workbook({ A: [['Rye'], ['Oats'], ...rows('')] }))).toEqual(['a: Rye | Oats'])
-  }, 60_000)
+  })
 
   test('creates one list for each non-empty sheet of a workbook', async () => {
     const texts = await read('Trip.xlsx', workbook({ Food: [['Rye'], ['Oats']], Tools: [['Rope'], ['Kite']], Empty: [] }))

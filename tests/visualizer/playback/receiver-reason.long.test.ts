@@ -15,7 +15,7 @@ const runs: Run[] = []
 beforeAll(async () => {
   for (const practice of await directedPractices()) runs.push(await recordRun(practice))
   for (const seed of SEEDS) runs.push(await recordRun(practiceOf(seed)))
-}, 120_000)
+})
 
 test('in practice runs with faults, each reason of the paper occurs and is what the receiver did', () => {
   const counts = checkReasons('timeline', runs)
@@ -27,13 +27,13 @@ test('in practice runs with faults, each reason of the paper occurs and is what 
   ]
   expect(expected.filter((is) => !counts.has(is))).toEqual([])
   expect(counts.get('unknown') ?? 0).toBe(0)
-}, 60_000)
+})
 
 test('in a recording without fields, as real tabs make it, the reasons are still true', () => {
   const counts = checkReasons('plain', runs.slice(0, 4))
   const expected = ['granted', 'log-behind', 'no-entry', 'other-term', 'overwrote', 'committed', 'stepped-back'] as const
   expect(expected.filter((is) => !counts.has(is))).toEqual([])
-}, 60_000)
+})
 
 test('recorded fields are those of the real message, and derived fields agree with them', () => {
   const derivedNames = new Set<string>()
@@ -57,7 +57,7 @@ test('recorded fields are those of the real message, and derived fields agree wi
     }
   }
   expect([...derivedNames]).toEqual(expect.arrayContaining(['lastLogIndex', 'lastLogTerm', 'prevLogTerm', 'entries', 'leaderCommit']))
-}, 60_000)
+})
 
 test('a message has no reason before it arrives', () => {
   const { timeline, flights } = runs[0]!
@@ -76,4 +76,4 @@ test('a file with fields has version 2 and keeps them; a file without has versio
     expect(JSON.parse(text)).toMatchObject({ version })
     expect(readRecording(text)).toEqual({ ok: true, recording })
   }
-}, 60_000)
+})
