@@ -72,7 +72,8 @@ test('a room works when the page, the library and the signaling server have thre
 })
 
 test('opening a room deletes a stored room that was not opened for 30 days', async () => {
-  const tab = await environment.open('B', 'Dov')
+  // A new browser, because the test backdates the first stored room that it finds.
+  const tab = await environment.open('D', 'Dov')
   const { link } = await tab.view()
   expect(await tab.do('take', 1)).toEqual({ yours: 1 })
   const key = await tab.page.evaluate(() => {
@@ -81,9 +82,9 @@ test('opening a room deletes a stored room that was not opened for 30 days', asy
     return found!
   })
   await tab.page.close()
-  const other = await environment.open('B', 'Dov')
+  const other = await environment.open('D', 'Dov')
   await until('the old room is deleted', () => other.page.evaluate((one) => localStorage.getItem(one) === null, key))
-  const again = await environment.open('B', 'Dov', link)
+  const again = await environment.open('D', 'Dov', link)
   expect((await again.view()).state.seats).toEqual({})
   await until('the room has no members', async () => (await again.view()).waiting?.for === 'anybody')
 })
