@@ -198,7 +198,7 @@ async function vitest(projects, more, env, { mayBeEmpty = false, ...options } = 
   const tally = readTally(file)
   rmSync(folder, { recursive: true })
   failures.push(...(tally?.failures ?? []))
-  durations.push(...(tally?.durations ?? []))
+  for (const one of tally?.durations ?? []) durations.push({ ...one, isBackground: options.patient === true })
 
   let sum = NOTHING
   const fail = (why) => {
