@@ -34,7 +34,7 @@ describe.skipIf(findFirefox() === null)('Firefox in a Chromium cluster', () => {
       const rest = tabs.filter((tab) => tab !== leader)
       await scenario.until('the others have a leader among them', async () => {
         const all = await scenario.statuses(rest)
-        return all.every(({ leader: known }) => known !== null && all.some(({ id }) => id === known))
+        return all.every(({ leader: known }) => known !== null && all.some(({ hosted }) => hosted.includes(known)))
       })
       for (const tab of rest) await tab.add(`${tab.name} afterwards`)
       expect(await scenario.agree()).toHaveLength(34)

@@ -76,7 +76,7 @@ describe('three tabs of one machine and one of another', () => {
       // A second page of the leader's browser reads the transitions that the leader saves when it closes.
       const reader = await leader.context.newPage()
       await leader.close()
-      await scenario.leader(others)
+      // Not `scenario.leader`: a sibling tab may adopt the closed leader's node, which can then lead beside that tab's main node (A9).
       for (const tab of others) await tab.addAll([1, 2, 3].map((n) => `${tab.name} after ${n}`))
       expect(await scenario.agree()).toHaveLength(29)
       for (const tab of others) streams.set(tab, await drainRecorded(tab.page))
