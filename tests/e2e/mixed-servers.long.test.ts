@@ -9,6 +9,7 @@ import { enableKeeper, untilServerLeads } from '../support/enable-keeper.ts'
 import { TestEnvironment, type Scenario } from '../support/environment.ts'
 import { untilAgreed } from '../support/force-new-cluster.ts'
 import { isPosix } from '../support/platform.ts'
+import { SERVER_DOWN_ERRORS } from '../support/offline-environment.ts'
 import { releasedPage } from '../support/released-page.ts'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
 import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-tab.ts'
@@ -51,7 +52,7 @@ async function editInEach(scenario: Scenario, tabs: readonly Tab[], prefix: stri
 test.skipIf(!isPosix)('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
   environment.play(async (scenario) => {
     // The released pages use polling, and the browser logs every request that fails while the server is replaced.
-    scenario.allowErrors(/LOCAL_NETWORK_ACCESS_CHECKS|Failed to load resource|WebSocket connection/)
+    scenario.allowErrors(new RegExp(`LOCAL_NETWORK_ACCESS_CHECKS|${SERVER_DOWN_ERRORS.source}`))
     for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, '17beb1e')
     const older = await scenario.createList('old', 'Older', 'Both ages')
     await older.add('Tent')
