@@ -22,10 +22,10 @@ export function tool(name, args, packageName = name) {
 }
 
 /**
- * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to `onOutput`. `patient`
+ * Runs a program until it exits. `capture` returns its output instead of printing it, and also passes each chunk to `onOutput`. `background`
  * lowers its priority. After `limitMs` its whole process group is killed. Never throws; a program that cannot be started has code 127.
  */
-export function run([command, ...args], { env = {}, capture = false, onOutput, patient = false, limitMs = null, shell = false } = {}) {
+export function run([command, ...args], { env = {}, capture = false, onOutput, background = false, limitMs = null, shell = false } = {}) {
   const startedAt = performance.now()
   const child = spawn(command, args, {
     cwd: ROOT,
@@ -35,7 +35,7 @@ export function run([command, ...args], { env = {}, capture = false, onOutput, p
     shell,
   })
   watch(child)
-  if (patient && child.pid !== undefined) lowerPriority(child.pid)
+  if (background && child.pid !== undefined) lowerPriority(child.pid)
   const chunks = []
   for (const stream of [child.stdout, child.stderr]) {
     stream?.on('data', (chunk) => {

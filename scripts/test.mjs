@@ -45,7 +45,7 @@ const LEFT_OUT = { quick: [LONG, SEARCH, SELF_TEST], all: [SEARCH, SELF_TEST], s
 /** The files of `--search`, unless others are chosen. */
 const SEARCHED = ['tests/sim/', 'tests/fuzz/', '.search.test.ts']
 /** A file at a low priority may get a small share of a core, so only the stage's limit says that it hangs. */
-const PATIENT = { FLOTILLA_TIMEOUT_MS: String(LIMIT_MS) }
+const BACKGROUND_ENV = { FLOTILLA_TIMEOUT_MS: String(LIMIT_MS) }
 const LOG = join(ROOT, 'artefacts', 'test.log')
 
 const NOTHING = { passed: 0, failed: 0, skipped: 0 }
@@ -109,7 +109,7 @@ function plan(browsers, env) {
   let last = Promise.resolve()
   const beside = (work) => (last = last.then(work))
   let simulated = null
-  const simBeside = () => (simulated ??= beside(() => inNode('sim', { patient: true }, SHARING)))
+  const simBeside = () => (simulated ??= beside(() => inNode('sim', { background: true }, SHARING)))
 
   const buildPage = async () => {
     isBuilt = await build()
@@ -123,7 +123,7 @@ function plan(browsers, env) {
     const gallery = await buildGallery()
     const files = pureFiles()
     const options = ['--maxWorkers=2', ...SHARING, ...files]
-    const pure = beside(() => vitest(['unit'], options, env, { patient: true }))
+    const pure = beside(() => vitest(['unit'], options, env, { background: true }))
     // Start the simulations now, to overlap them with the unit tests. With `--bail` they wait, because they may never be needed.
     if (stages.has('sim') && stages.has('e2e') && !cli.bail) void simBeside()
     const others = ['--maxWorkers=2', ...excluding(files)]
@@ -193,12 +193,17 @@ async function vitest(projects, more, env, { mayBeEmpty = false, ...options } = 
     appendFileSync(LOG, chunk)
     if (cli.verbose) process.stdout.write(chunk)
   }
-  const settings = { env: { ...env, ...(options.patient && PATIENT), FLOTILLA_TALLY: file }, limitMs: LIMIT_MS, capture: true, onOutput }
+  const settings = {
+    env: { ...env, ...(options.background && BACKGROUND_ENV), FLOTILLA_TALLY: file },
+    limitMs: LIMIT_MS,
+    capture: true,
+    onOutput,
+  }
   const { code, late, output } = await run(command, { ...settings, ...options })
   const tally = readTally(file)
   rmSync(folder, { recursive: true })
   failures.push(...(tally?.failures ?? []))
-  for (const one of tally?.durations ?? []) durations.push({ ...one, isBackground: options.patient === true })
+  for (const one of tally?.durations ?? []) durations.push({ ...one, isBackground: options.background === true })
 
   let sum = NOTHING
   const fail = (why) => {
