@@ -2,7 +2,8 @@
 import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import type { OpenPorts } from '../../server/keeper/ports.ts'
 import { HAND_OVER_WITHIN, type ReasonToClose, type ServerMember } from '../../server/keeper/headless-member.ts'
-import { inheritCommands, type RoomClient } from './open.ts'
+import { inheritCommands } from './open.ts'
+import type { RoomClient } from './room-client.ts'
 
 export type StartMember = (storage: OpenPorts, onFailure: (reason: ReasonToClose) => void) => Promise<ServerMember<RoomClient>>
 

@@ -25,7 +25,6 @@ import { errorLogger } from './error-logger.ts'
 import { OtherAppDetector } from './other-app.ts'
 import type { RoomClient } from './room-client.ts'
 
-export type { RoomClient }
 export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'>
 
 /** The page or process that opens a room. */
