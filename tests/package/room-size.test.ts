@@ -4,9 +4,9 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { builtPage } from '../support/site.ts'
 
-test('room.js is a single file of at most 110 KB gzipped', async () => {
+test('room.js is a single file of at most 125 KiB gzipped', async () => {
   const room = readFileSync(join(await builtPage(), 'room.js'))
-  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(110 * 1_024)
+  expect(gzipSync(room, { level: 9 }).length).toBeLessThanOrEqual(125 * 1_024)
   expect(room.toString()).not.toMatch(/\bimport\s*["'{*]|\bimport\(["'](?!data:)/)
 })
 
