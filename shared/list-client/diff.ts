@@ -63,6 +63,7 @@ class Comparison {
   readonly #diverged: Diverged
   /** True if the union carries the merged order. Its moves then only update the setters. */
   readonly #mergesOrder: boolean
+  readonly #everDeleted: Readonly<Record<'old' | 'now', readonly Slot[]>>
 
   constructor(old: State, now: State, shared: number) {
     this.#old = old
@@ -78,6 +79,7 @@ class Comparison {
       isOldNewer: (there, here) => this.#pickWinner(there, here) === 'old',
     }
     this.#mergesOrder = needsMergedOrder(this.#diverged)
+    this.#everDeleted = { old: everDeleted(old.agreed), now: everDeleted(now.agreed) }
   }
 
   result(): ListDiff {
@@ -216,7 +218,7 @@ class Comparison {
     const isNew = this.#hasSeen(this.#now, id, this.#old) === 'no'
     if (isNew && this.#freeSlots-- > 0) return this.#add(old)
     if (old.deleted) return
-    const isForgotten = !isNew && this.#now.agreed.tombstones.size >= LIMITS.tombstones && this.#isAllSeen(old)
+    const isForgotten = !isNew && this.#mayHaveEvicted('now') && this.#isAllSeen(old)
     if (!isForgotten) this.#conflict('presence', changersOf(old), { type: 'add', ...this.#placeOf(old), text, ...(heading && { heading }) })
   }
 
@@ -226,23 +228,25 @@ class Comparison {
    */
   #compareWithForgotten(now: Slot): void {
     const { id } = now.item
-    const { size } = this.#old.agreed.tombstones
-    // Restores can lower the tombstone count again after the oldest were evicted.
-    if (size < LIMITS.tombstones / 2 || this.#hasSeen(this.#old, id, this.#now) === 'no') return
-    const by = size >= LIMITS.tombstones && this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
+    if (!this.#mayHaveEvicted('old') || this.#hasSeen(this.#old, id, this.#now) === 'no') return
+    const by = this.#isKnown(now, this.#now, this.#old) ? this.#oldestUnseenDeletion() : null
     if (by === null) return void this.#causes.set({ id: `presence by none of ${id}`, what: 'presence', use: [{ type: 'delete', id }] }, [])
     for (const what of this.#contents) this.#guard(what, now, by)
     this.#deleted.push({ id: by, command: { type: 'delete', id, back: { from: now.setBy.presence, to: by } } })
   }
 
+  /** Restored items count too, because a restore lowers the number of tombstones after the oldest were evicted. */
+  #mayHaveEvicted(side: 'old' | 'now'): boolean {
+    return this.#everDeleted[side].length >= LIMITS.tombstones
+  }
+
   /**
    * A union applies only commands that the list has not seen, and an evicted deletion no longer has an id. So it borrows the id of the
-   * oldest unseen deletion. Null if the list has seen them all, which means that the item survived an earlier union.
+   * oldest unseen deletion or restore. Null if the list has seen them all, which means that the item survived an earlier union.
    */
   #oldestUnseenDeletion(): CommandId | null {
-    const { tombstones, order } = this.#old.agreed
-    for (const item of tombstones) {
-      const by = changedBy(order.find(item)!, 'presence')
+    for (const slot of this.#everDeleted.old) {
+      const by = changedBy(slot, 'presence')
       if (this.#hasSeen(this.#now, by, this.#old) === 'no') return by
     }
     return null
@@ -380,6 +384,15 @@ class Comparison {
   #hasSeen(by: State, id: CommandId, of: State): HasSeen {
     return hasSeen(by, id, of, this.#shared)
   }
+}
+
+/** The tombstones, oldest first, and then the items that were deleted and restored. */
+function everDeleted({ tombstones, order }: List): readonly Slot[] {
+  const slots = [...tombstones].flatMap((id) => order.find(id) ?? [])
+  for (let slot = order.first; slot !== null; slot = slot.next) {
+    if (!slot.deleted && changedBy(slot, 'presence') !== slot.item.id) slots.push(slot)
+  }
+  return slots
 }
 
 /** The nearest item above that the other list has and has not deleted. */

@@ -180,18 +180,37 @@ test('G9: a deletion without a tombstone becomes a conflict if the item is edite
   expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'delete', id: MILK }] }])
 })
 
-test.each<[string, (old: Copy) => void]>([
-  ['has restored another item', (old) => commit(old, BEN, { type: 'restore', id: 't0_shopping.1' })],
-  [
-    'has forgotten the session that added the item',
-    (old) => {
-      old.pass(SESSIONS.idle + 1)
-      commit(old, BEN, add('tea'))
-    },
-  ],
-])('G9: a deletion without a tombstone becomes a conflict if the old copy %s', (_, change) => {
+test('G9: a deletion without a tombstone becomes a conflict if the old copy has forgotten the session that added the item', () => {
   const { old, now } = forgotten(5)
-  change(old)
+  old.pass(SESSIONS.idle + 1)
+  commit(old, BEN, add('tea'))
   reconcile(old, now)
   expect(shown(now, BEN).map(({ use }) => use)).toContainEqual([{ type: 'delete', id: MILK }])
+})
+
+test.each([
+  [1, 'restore'],
+  [1, 'undo'],
+  [LIMITS.tombstones, 'restore'],
+  [LIMITS.tombstones, 'undo'],
+])('G7: an item without a tombstone stays deleted after %i other items came back by %s, whichever copy wins', (count, how) => {
+  const { old: inUse, now: away } = forgotten(5)
+  for (let seq = 1; seq < 2 * count; seq += 2) {
+    const id = `t0_shopping.${seq}`
+    commit(inUse, BEN, { type: 'restore', id, ...(how === 'undo' && { back: { from: `t0_shopping.${seq + 1}`, to: id } }) })
+  }
+  inUse.reload()
+  expect(unionOf(away.replica, inUse.replica, 0).conflicts).toEqual([])
+  reconcile(inUse, away)
+  expect([away.texts, away.replica.conflicts.open]).toEqual([Array(count).fill('bought'), []])
+})
+
+test('G9: an item whose addition the other copy skipped is not taken for deleted while that copy has evicted nothing', () => {
+  const { old, now } = forked()
+  old.submit('t0_ada', 1, add('tea'))
+  now.submit('t0_ada', 1, { type: 'skip' })
+  now.submit('t0_ada', 2, add('salt'), 1)
+  expect(unionOf(old.replica, now.replica, 0).conflicts).toMatchObject([{ use: [{ type: 'add', text: 'tea' }] }])
+  reconcile(now, old)
+  expect(old.texts).toContain('tea')
 })
