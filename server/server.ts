@@ -1,5 +1,6 @@
 /** The signaling server as an object that can be started and closed. It does not read the environment or end the process. */
 import { createServer, type Server as HttpServer } from 'node:http'
+import { MarkerStore } from '../shared/marker-store.ts'
 import type { AddressInfo } from 'node:net'
 import { ROOMS, type IceServer } from '../shared/signaling.ts'
 import { localUrl, publicUrls, isLocalRequest, localName } from './http/public-urls.ts'
@@ -78,7 +79,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const problems = new Problems(log)
   const bridge = await connectRedis(options, log, problems)
   const stun = await openStun(options, log)
-  const service = await openKeeper(options, { log, problems, bridge, socketServer: () => socketServer })
+  const markers = new MarkerStore(Date.now)
+  const service = await openKeeper(options, { log, problems, bridge, markers, socketServer: () => socketServer })
   // Requests can arrive as soon as https listens. There is no await before the handlers below are added, so none is missed.
   let noHttps: unknown = null
   const https = await openOptionalHttps(http, options, log).catch((error: unknown) => {
@@ -87,15 +89,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   const httpsPort = https?.port ?? null
   const publicUrl = noHttps !== null && isOwnPort(options) ? undefined : options.publicUrl
-  const socketServer: SocketServer = createSocketServer(service, {
-    http,
-    limits,
-    ice,
-    stun: stun?.port ?? null,
-    trustProxy,
-    neighbours: bridge,
-    log,
-  })
+  const signaling = { http, limits, ice, stun: stun?.port ?? null, trustProxy, neighbours: bridge, markers, log }
+  const socketServer: SocketServer = createSocketServer(service, signaling)
   let { port } = options
   const here = (): string => localUrl({ host, port })
   const addresses = (): readonly string[] => publicUrls({ host, publicUrl, port, httpsPort })
@@ -179,6 +174,7 @@ interface KeeperContext {
   readonly log: Logger
   readonly problems: Problems
   readonly bridge: RedisBridge | null
+  readonly markers: MarkerStore
   /** A getter, because the socket server is created after the keeper, which needs it only once a tab has joined. */
   readonly socketServer: () => SocketServer
 }
@@ -186,7 +182,7 @@ interface KeeperContext {
 /** Opens the keeper. Its code is loaded only if a folder is configured. */
 async function openKeeper(
   { keep, publicUrl, keeperLimits }: ServerOptions,
-  { log, problems, bridge, socketServer }: KeeperContext,
+  { log, problems, bridge, markers, socketServer }: KeeperContext,
 ): Promise<KeeperService | null> {
   if (keep === undefined) return null
   const [{ KEEPER_LIMITS }, { KeeperService }] = await Promise.all([import('./keeper/keeper.ts'), import('./keeper/service.ts')])
@@ -194,7 +190,7 @@ async function openKeeper(
   const limits = { ...KEEPER_LIMITS, ...keeperLimits }
   const takeSeat: TakeSeat = (request, listener) => socketServer().seat(request, listener)
   const count = (event: string): void => socketServer().count(event)
-  return KeeperService.open({ folder: keep, name, limits, redis: bridge?.redis ?? null, takeSeat, count, log, problems })
+  return KeeperService.open({ folder: keep, name, limits, redis: bridge?.redis ?? null, markers, takeSeat, count, log, problems })
 }
 
 /** Starts the STUN server. A port in use is not fatal, because tabs connect without STUN on most networks. */

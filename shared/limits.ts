@@ -24,6 +24,8 @@ export const LIMITS = {
   signalBytes: 16 * 1024,
   signalsPerSecond: 20,
   roomTabs: 64,
+  /** The markers of replaced links that a tab may publish on one connection. */
+  tabMarkers: 128,
   /** In a room with more other tabs than this, non-voting tabs do not connect to each other directly. */
   linkedTabs: 8,
   rooms: 10_000,

@@ -5,6 +5,7 @@
 import type { Clock, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import type { IceServer, KeepFailure, KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import type { ListKeys } from '../../shared/wire/keys.ts'
+import type { LinkMarker, MarkerPort, MarkerWatcher } from '../../shared/wire/link-marker.ts'
 import type { Mesh } from '../../shared/mesh/mesh.ts'
 import type { OpenMeshOptions } from './open-mesh.ts'
 import type { Reach } from '../../shared/mesh/options.ts'
@@ -30,7 +31,7 @@ export function openLazyMesh(options: OpenMeshOptions, open: OpenMesh): LazyMesh
   return mesh
 }
 
-export class LazyMesh implements Transport {
+export class LazyMesh implements Transport, MarkerPort {
   onKeepStatus = (): void => {}
   readonly #load: () => Promise<Mesh>
   readonly #clock: Clock
@@ -38,8 +39,8 @@ export class LazyMesh implements Transport {
   #mesh: Mesh | null = null
   #hello: Uint8Array | null = null
   #listener: TransportListener | null = null
-  /** Injected faults (`cut`, `part`, `heal`) to replay once the mesh has loaded. */
-  readonly #faults: ((mesh: Mesh) => void)[] = []
+  /** Calls to replay once the mesh has loaded. */
+  readonly #deferred: ((mesh: Mesh) => void)[] = []
   #votes = false
   #failures = 0
   #cancelRetry: (() => void) | null = null
@@ -68,6 +69,12 @@ export class LazyMesh implements Transport {
   keep(request: KeepRequest): Promise<KeepFailure | null> {
     return this.#mesh?.keep(request) ?? Promise.resolve('no-keeper')
   }
+  watchMarker(watcher: MarkerWatcher): void {
+    this.#whenLoaded((mesh) => mesh.watchMarker(watcher))
+  }
+  publishMarkers(markers: readonly LinkMarker[]): void {
+    this.#mesh?.publishMarkers(markers)
+  }
   pathTo(tab: TabId): PeerPath {
     return this.#mesh?.pathTo(tab) ?? 'straight'
   }
@@ -90,13 +97,13 @@ export class LazyMesh implements Transport {
     this.#mesh?.listen(listener)
   }
   cut(tabs: readonly TabId[]): void {
-    this.#injectFault((mesh) => mesh.cut(tabs))
+    this.#whenLoaded((mesh) => mesh.cut(tabs))
   }
   part(tabs: readonly TabId[]): void {
-    this.#injectFault((mesh) => mesh.part(tabs))
+    this.#whenLoaded((mesh) => mesh.part(tabs))
   }
   heal(): void {
-    this.#injectFault((mesh) => mesh.heal())
+    this.#whenLoaded((mesh) => mesh.heal())
   }
 
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
@@ -131,9 +138,9 @@ export class LazyMesh implements Transport {
     else if (this.#cancelRetry !== null) this.#tryLoad()
   }
 
-  #injectFault(inject: (mesh: Mesh) => void): void {
-    if (this.#mesh === null) this.#faults.push(inject)
-    else inject(this.#mesh)
+  #whenLoaded(call: (mesh: Mesh) => void): void {
+    if (this.#mesh === null) this.#deferred.push(call)
+    else call(this.#mesh)
   }
 
   #tryLoad(): void {
@@ -144,7 +151,7 @@ export class LazyMesh implements Transport {
         if (this.#isClosed) return
         this.#mesh = mesh
         mesh.onKeepStatus = () => this.onKeepStatus()
-        for (const inject of this.#faults) inject(mesh)
+        for (const call of this.#deferred) call(mesh)
         if (this.#votes) mesh.vote(true)
         if (this.#hello !== null) mesh.setHello(this.#hello)
         if (this.#listener !== null) mesh.listen(this.#listener)

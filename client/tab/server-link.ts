@@ -18,7 +18,7 @@ interface Connection {
   readonly control: KeeperControl
 }
 
-export class ServerLink implements LinkOptions {
+export class ServerLink {
   readonly secret: string
   readonly #room: string
   readonly #ports: Pick<SupervisorPorts, 'registry' | 'clock'>
@@ -35,12 +35,13 @@ export class ServerLink implements LinkOptions {
     this.#ports = ports
   }
 
-  createSecret(): string {
-    return (isPractice(this.secret) ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16)))
-  }
-
-  isKept(): boolean {
-    return this.#connection?.mesh.keepStatus.keeps ?? this.#connection?.control.isKept === true
+  optionsFor(mesh: LazyMesh): LinkOptions {
+    return {
+      secret: this.secret,
+      server: mesh,
+      createSecret: () => (isPractice(this.secret) ? createPracticeSecret : createSecret)(crypto.getRandomValues(new Uint8Array(16))),
+      isKept: () => mesh.keepStatus.keeps ?? this.#connection?.control.isKept === true,
+    }
   }
 
   /** Call once the list is open. Returns the handler of Keep and Stop. */

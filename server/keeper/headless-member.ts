@@ -42,7 +42,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
   /** Opens the member. `begin` creates its client, and must call `changed` whenever the client's state may have changed. */
   static async open<L extends HeadlessClient & RunningMember>(
     { opening, signalingFor, isInServer, keeps, onFailure, ...rest }: ServerMemberOptions,
-    begin: (options: SupervisorOptions, changed: () => void) => Promise<L>,
+    begin: (options: SupervisorOptions, changed: () => void, mesh: Mesh) => Promise<L>,
   ): Promise<ServerMember<L>> {
     const { ports } = opening
     let member: ServerMember<L> | null = null
@@ -58,7 +58,7 @@ export class ServerMember<L extends HeadlessClient & RunningMember> extends Head
         device: 'server',
         isSeen: () => keeps && !isLeaving,
       },
-      (options) => begin(options, () => member?.update()),
+      (options, mesh) => begin(options, () => member?.update(), mesh),
     )
     member = new ServerMember(opened.room, opened.mesh, opened.client, {
       clock: ports.clock,

@@ -6,6 +6,7 @@ import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
 import { factIn } from '../../shared/list-client/link-records.ts'
+import type { MarkerStore } from '../../shared/marker-store.ts'
 import { lastOf, readJournal } from '../../shared/supervisor/stored-log.ts'
 import { stateOf } from '../../shared/supervisor/node-state.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
@@ -20,6 +21,7 @@ import { KeeperDisk } from './disk.ts'
 import { OPEN_LIST_LIMITS, type OpenListLimits } from './open-list-limits.ts'
 import { OpenLists } from './open-lists.ts'
 import { KeyedQueue } from './keyed-queue.ts'
+import { MarkerArchive } from './marker-archive.ts'
 import { KeeperRegistry } from './registry.ts'
 import { KeeperStorage } from './storage.ts'
 
@@ -58,6 +60,8 @@ interface KeeperOptions {
   readonly limits: KeeperLimits
   /** A Redis connection, so that several servers share the rate limit on new lists. Null limits this server alone. */
   readonly redis: object | null
+  /** The server's markers of replaced links, which are saved in the folder once that exists. */
+  readonly markers?: MarkerStore
   readonly takeSeat: TakeSeat
   readonly log: Logger
   readonly problems: Problems
@@ -72,6 +76,7 @@ export class Keeper implements ListKeeper {
   readonly #registry: KeeperRegistry
   readonly #disk: KeeperDisk
   readonly #decisions: DecisionStore
+  readonly #markerArchive: MarkerArchive | undefined
   readonly #secrets = new Map<string, EditSecret>()
   /** The time of the Keep for each list whose data is not known to have arrived, oldest first. */
   readonly #awaited = new Map<string, Millis>()
@@ -97,6 +102,7 @@ export class Keeper implements ListKeeper {
     this.#registry = new KeeperRegistry(this.#storage)
     this.#disk = new KeeperDisk(this.#storage)
     this.#decisions = new DecisionStore(this.#storage, limits.stops)
+    this.#markerArchive = options.markers && new MarkerArchive(this.#storage, options.markers)
     const rate = { perSecond: (1_000 * limits.newAnHour) / HOUR, burst: limits.newAnHour }
     this.#newLists = new AddressRate('new-lists', rate, redis)
     this.#unknownStops = new AddressRate('unknown-stops', rate, redis)
@@ -196,6 +202,7 @@ export class Keeper implements ListKeeper {
     clearInterval(this.#sweepTimer)
     await this.#openLists.closeAll()
     await this.#requests.settled()
+    this.#markerArchive?.close()
     await this.#storage.close()
   }
 
@@ -221,6 +228,8 @@ export class Keeper implements ListKeeper {
       this.#secrets.set(room, secret)
       this.#awaited.set(room, visitedAt)
     }
+    await this.#markerArchive?.load()
+    this.#markerArchive?.open()
   }
 
   /** Turns a Keep or Stop request into a decision, applies it, and publishes it to the other servers. */
@@ -264,6 +273,7 @@ export class Keeper implements ListKeeper {
       }
     })
     if (failure !== null) return failure
+    this.#markerArchive?.open()
     this.#awaited.set(room, Date.now())
     if ((await this.#openLists.open(room, address)) === null && (await this.#forgetIfAwaited(room, 'it could not be opened')))
       return 'not-stored'

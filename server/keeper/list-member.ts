@@ -38,13 +38,14 @@ export async function serveList(
     if (isReplaced) onReplaced()
     else repair.update(list)
   }
-  list = await ServerMember.open({ ...common, opening, secret, signalingFor, isInServer }, (options, changed) =>
-    ListClient.open(options, () => {
+  list = await ServerMember.open({ ...common, opening, secret, signalingFor, isInServer }, (options, changed, server) => {
+    const handleChange = (): void => {
       changed()
       // Deferred, because the repair may force a new cluster, which must not happen during a node's step.
       queueMicrotask(update)
-    }),
-  )
+    }
+    return ListClient.open(options, handleChange, {}, { secret, server })
+  })
   queueMicrotask(update)
   return list
 }

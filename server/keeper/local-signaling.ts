@@ -14,7 +14,9 @@ export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: 
     const others = new Set<string>()
     // Other keepers do not count, or two keepers would hold a list open for each other forever.
     const isAlone = (): boolean => ![...others].some((tab) => !isKeeper(tab))
-    const slot = takeSeat(request, {
+    const { markerWatcher } = events
+    const join = { ...request, ...(markerWatcher && { markerId: markerWatcher.id }) }
+    const slot = takeSeat(join, {
       joined({ tab }) {
         others.add(tab)
         events.joined(tab)
@@ -25,12 +27,20 @@ export function localSignaling(takeSeat: TakeSeat, request: JoinRequest, clock: 
         if (isAlone()) onAlone()
       },
       signal: ({ from, bytes }) => events.signal(from, bytes),
+      marker: (marker) => markerWatcher?.found(marker),
       replaced() {},
     })
+    // A signal may arrive before `up`, and a restored keeper must not answer it with a replaced list.
+    if (slot.joined.marker !== undefined) markerWatcher?.found(slot.joined.marker)
     for (const tab of slot.joined.tabs) others.add(tab)
     if (isAlone()) onAlone()
     clock.wake(clock.now(), () => events.up({ ...slot.joined, tabs: [...others] }))
-    return { signal: (to, bytes) => slot.signal(to, bytes), retryNow() {}, close: () => slot.leave() }
+    return {
+      signal: (to, bytes) => slot.signal(to, bytes),
+      publishMarkers: (markers) => slot.publishMarkers?.(markers),
+      retryNow() {},
+      close: () => slot.leave(),
+    }
   }
 }
 

@@ -2,6 +2,7 @@
  * Shares rooms between signaling servers behind one address, through Redis (N14). A tab on another server is a virtual peer here: it
  * occupies a room slot, and signals for it are forwarded.
  */
+import type { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import type { JoinRequest, ServerToClient, RelayedSignal } from '../../shared/signaling.ts'
 import type { Logger } from '../log.ts'
@@ -9,6 +10,7 @@ import type { ListKeeper, VirtualPeerSlot } from './virtual-peers.ts'
 import type { RedisConnection } from './redis-connection.ts'
 import type { Rooms, RoomSlot } from './rooms.ts'
 import { KeeperRedundancy, type KeeperMessage, type KeepingServer } from './keeper-redundancy.ts'
+import { MarkerReplication, type MarkerMessage } from './marker-replication.ts'
 
 /** A tab's room slot and IP address. Per-address limits count the tabs on all servers. */
 export interface AnnouncedSlot {
@@ -29,11 +31,13 @@ type ServerPayload =
   | { readonly is: 'left'; readonly socket: string }
   | { readonly is: 'signal'; readonly to: string; readonly socket: string; readonly tab: string; readonly text: string }
   | KeeperMessage
+  | MarkerMessage
 type ServerMessage = ServerPayload & { readonly from: string }
 
 /** The part of `SocketServer` that the bridge uses. */
 interface LocalServer {
   readonly rooms: Rooms
+  readonly markers: MarkerStore
   seat(request: JoinRequest, listener: ServerToClient, neighbours: null): VirtualPeerSlot
   deliver(socket: string, signal: RelayedSignal): void
   count(what: string): void
@@ -72,6 +76,7 @@ export class RedisBridge {
   #socketServer: LocalServer | null = null
   #keeper: ListKeeper | null = null
   #redundancy: KeeperRedundancy | null = null
+  #markers: MarkerReplication | null = null
   #rounds = 0
   #changes = 0
   #isShuttingDown = false
@@ -94,6 +99,9 @@ export class RedisBridge {
     // Only this installation's servers publish on its channel.
     this.#connection.onMessage((message) => this.#handle(message as ServerMessage))
     this.#publish({ is: 'who' })
+    this.#markers = new MarkerReplication(socketServer.markers, (message) => this.#publish(message))
+    this.#markers.synchronize()
+    this.#connection.onReconnect(() => this.#markers?.synchronize())
     if (keeper !== null) this.attachKeeper(keeper, socketServer)
     this.#timer = setInterval(() => this.#tick(), HEARTBEAT_INTERVAL_MS)
   }
@@ -172,6 +180,9 @@ export class RedisBridge {
         return this.#leave(other, message.socket)
       case 'signal':
         return message.to === this.#id ? this.#deliver(message) : undefined
+      case 'markers':
+      case 'markers-wanted':
+        return this.#markers?.handle(message)
       case 'decided':
         return void this.#redundancy?.handle(message, from)
       case 'copy':

@@ -4,8 +4,11 @@
  */
 import type { Server as HttpServer, IncomingMessage } from 'node:http'
 import { Server, type Socket } from 'socket.io'
+import { LIMITS } from '../../shared/limits.ts'
+import { MarkerStore } from '../../shared/marker-store.ts'
 import { isKeeper } from '../../shared/mesh/tab-id.ts'
 import {
+  isMarker,
   keeperSignalCost,
   readJoinRequest,
   readKeepRequest,
@@ -51,6 +54,8 @@ interface Options {
   readonly keeper: ListKeeper | null
   /** The bridge to other servers behind the same address. Null without Redis. */
   readonly neighbours?: RedisBridge | null
+  /** The markers of replaced links, if the keeper shares them. */
+  readonly markers?: MarkerStore
   readonly log: Logger
 }
 
@@ -63,7 +68,10 @@ interface OpenSocket {
   welcome: Answer<Joined> | null
   signals: Bucket | undefined
   malformed: number
+  /** How many markers the socket has published. */
+  markers: number
   joinTimer: NodeJS.Timeout | undefined
+  unwatchMarker?: () => void
   unwatchKeeper?: (() => void) | undefined
 }
 
@@ -75,6 +83,7 @@ interface AddressUsage {
 
 export class SocketServer {
   readonly rooms: Rooms = new Map()
+  readonly markers: MarkerStore
   readonly #options: Options
   readonly #io: Io
   readonly #counts = new Map<string, number>()
@@ -89,6 +98,7 @@ export class SocketServer {
 
   constructor(options: Options) {
     this.#options = options
+    this.markers = options.markers ?? new MarkerStore(Date.now)
     this.#connects = new AddressRate('connects', options.limits.connects, options.neighbours?.redis ?? null)
     const tcp = Number(options.trustProxy) > 0 ? { ...options.limits.tcp, address: Infinity } : options.limits.tcp
     limitTcp(options.http, tcp, () => this.count(`refused:${TOO_MANY_CONNECTIONS}`))
@@ -132,13 +142,16 @@ export class SocketServer {
     neighbours?.joined({ seat, address: null })
     if (decision.replaced !== null) this.#evict(decision.replaced)
     else for (const other of decision.others) this.#emit(other, 'joined', { tab: seat.tab })
+    const { unwatch, ...known } = this.#watchMarker(request, (marker) => listener.marker?.(marker))
     return {
-      joined: { tabs: decision.others.map(({ tab }) => tab), ice: [] },
+      joined: { tabs: decision.others.map(({ tab }) => tab), ice: [], ...known },
+      publishMarkers: (markers) => markers.forEach((marker) => this.markers.add(marker, 'keeper')),
       signal: (to, bytes) => {
         const other = route(this.rooms, seat, to)
         if (other !== null) this.#emit(other, 'signal', { from: seat.tab, bytes })
       },
       leave: () => {
+        unwatch()
         this.#virtualPeers.delete(seat.socket)
         neighbours?.left(seat)
         for (const other of leave(this.rooms, seat)) this.#emit(other, 'left', { tab: seat.tab })
@@ -173,6 +186,7 @@ export class SocketServer {
       welcome: null,
       signals: undefined,
       malformed: 0,
+      markers: 0,
       joinTimer: undefined,
     }
     this.count('connected')
@@ -212,6 +226,7 @@ export class SocketServer {
   #answer(client: OpenSocket, event: unknown, request: unknown): Answer<object> {
     if (event === 'join') return this.#join(client, request)
     if (event === 'signal') return this.#signal(client, request)
+    if (event === 'markers') return this.#addMarkers(client, request)
     return refuse('unknown-event')
   }
 
@@ -237,6 +252,8 @@ export class SocketServer {
     neighbours?.joined({ seat, address: client.address })
     keeper?.entered(seat.room, client.address)
     client.unwatchKeeper = keeper?.watch(seat.room, (status) => client.socket.emit('kept', status))
+    const { unwatch, ...known } = this.#watchMarker(request, (marker) => client.socket.emit('marker', marker))
+    client.unwatchMarker = unwatch
     return {
       ok: true,
       tabs: decision.others.map((other) => other.tab),
@@ -244,7 +261,24 @@ export class SocketServer {
       weighted: true,
       ...(stun === null ? {} : { stun }),
       ...keeper?.statusOf(seat.room),
+      ...known,
     }
+  }
+
+  /** Returns the marker that a join asks for, if it is stored. `found` is called if it arrives later. */
+  #watchMarker({ markerId }: JoinRequest, found: (marker: string) => void): Pick<Joined, 'marker'> & { readonly unwatch: () => void } {
+    if (markerId === undefined) return { unwatch() {} }
+    const marker = this.markers.get(markerId)
+    return { unwatch: this.markers.watch(markerId, found), ...(marker !== undefined && { marker }) }
+  }
+
+  #addMarkers(client: OpenSocket, markers: unknown): Answer<object> {
+    if (!Array.isArray(markers) || markers.length === 0 || !markers.every(isMarker)) return refuse('malformed')
+    if (client.seat === null) return refuse('not-joined')
+    if (client.markers + markers.length > LIMITS.tabMarkers) return refuse('too-large')
+    client.markers += markers.length
+    for (const marker of markers) this.markers.add(marker, client.address)
+    return { ok: true }
   }
 
   #signal(client: OpenSocket, value: unknown): Answer<object> {
@@ -312,6 +346,7 @@ export class SocketServer {
   #close(client: OpenSocket): void {
     clearTimeout(client.joinTimer)
     client.unwatchKeeper?.()
+    client.unwatchMarker?.()
     const usage = this.#usage.get(client.address)!
     usage.sockets -= 1
     if (usage.sockets === 0) this.#usage.delete(client.address)

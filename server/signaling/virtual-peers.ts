@@ -9,6 +9,7 @@ import type { Joined, JoinRequest, KeepRequest, KeepStatus, SignalingRefusal, Se
 export interface VirtualPeerSlot {
   readonly joined: Joined
   signal(to: string, bytes: Uint8Array): void
+  publishMarkers?(markers: readonly string[]): void
   leave(): void
 }
 export type TakeSeat = (request: JoinRequest, listener: ServerToClient) => VirtualPeerSlot

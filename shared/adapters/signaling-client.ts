@@ -4,6 +4,7 @@ import type { Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import { take, type Bucket } from '../token-bucket.ts'
 import {
+  isMarker,
   keeperSignalCost,
   readJoined,
   readKeepStatus,
@@ -54,7 +55,9 @@ export function signalingAt(url: string, clock: Clock, agent?: object): (request
   return (request) => (events) => connectSignaling({ url, request, clock, agent }, events)
 }
 
-export function connectSignaling({ url, request, clock, agent, earlySocket = null }: Options, events: SignalingEvents): SignalingClient {
+export function connectSignaling(options: Options, events: SignalingEvents): SignalingClient {
+  const { url, clock, agent, earlySocket = null } = options
+  const request = { ...options.request, ...(events.markerWatcher && { markerId: events.markerWatcher.id }) }
   const { origin, pathname, hostname } = new URL(url)
   const socket: Socket<ServerToClient, ClientToServer> = io(origin, {
     path: `${pathname}socket.io/`,
@@ -75,6 +78,7 @@ export function connectSignaling({ url, request, clock, agent, earlySocket = nul
     signal: (to, bytes) => session.signal({ to, bytes }),
     retryNow: () => session.retryNow(),
     keep: (request) => session.keep(request),
+    publishMarkers: (markers) => void socket.emit('markers', markers),
     close: () => session.close(),
   }
 }
@@ -232,6 +236,7 @@ class SignalingSession {
     if (event === 'joined' && tab !== null) return this.#events.joined(tab)
     if (event === 'left' && tab !== null) return this.#events.left(tab)
     if (event === 'kept') return this.#events.kept?.(readKeepStatus(argument))
+    if (event === 'marker' && isMarker(argument)) return this.#events.markerWatcher?.found(argument)
     const signal = event === 'signal' ? readSignal(argument) : null
     if (signal !== null) return this.#events.signal(signal.from, signal.bytes)
     if (event !== 'replaced') this.#events.count('refused:signaling')

@@ -16,7 +16,7 @@ export type LinkFact =
   /** The server is yet to be asked to keep this list in place of its predecessor. The value is the predecessor's secret. */
   | 'kept predecessor'
 
-/** Stands for the successor's id if only the server has reported the replacement. */
+/** Stands for the successor's id if the server has reported the replacement without proving that id. */
 export const UNKNOWN_SUCCESSOR = '?'
 
 interface LinkRecord extends NodeRecord {

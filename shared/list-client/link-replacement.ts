@@ -6,10 +6,12 @@ import type { Millis, Result } from '../host/ports.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord, OutboxSession } from '../supervisor/ports.ts'
 import { keysOf } from '../wire/keys.ts'
+import type { MarkerPort } from '../wire/link-marker.ts'
 import { successorId, successorToken } from '../wire/link-proofs.ts'
 import { FinalEntry } from './final-entry.ts'
 import { factIn, putFact, removeFact, storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
+import { MarkerExchange } from './marker-exchange.ts'
 import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
 import type { ReplacedLink } from './replaced-link.ts'
 import { predecessorsAfter, storeIndependent, storeSuccessor } from './successor.ts'
@@ -22,9 +24,16 @@ export type LinkStatus =
 /** The new secret, or why there is none. `storage`: a write failed, or this tab has no copy. `lost`: someone else was first. */
 export type NewLink = Result<string, 'guest' | 'storage' | 'lost'>
 
-/** What a page adds to a list client, so that it can replace the link. A keeper needs none of it. */
-export interface LinkOptions {
+export type LinkOptions = MemberLink | PageLink
+
+/** What any member needs to exchange markers with the signaling server. */
+interface MemberLink {
   readonly secret: string
+  readonly server?: MarkerPort | undefined
+}
+
+/** What a page adds, so that it can replace the link. */
+interface PageLink extends MemberLink {
   /** Generates a secret from a cryptographic source. */
   createSecret(): string
   /** True if the server keeps the list. */
@@ -48,7 +57,8 @@ const LOCK_TIMEOUT_MS: Millis = 5_000
 
 export class LinkReplacement {
   readonly #options: SupervisorOptions
-  readonly #link: LinkOptions | null
+  readonly #link: PageLink | null
+  readonly #markers: MarkerExchange | null
   readonly #client: LinkClient
   readonly #replaced: ReplacedLink
   readonly #changed: () => void
@@ -65,7 +75,8 @@ export class LinkReplacement {
 
   constructor(options: SupervisorOptions, link: LinkOptions | null, client: LinkClient, replaced: ReplacedLink, changed: () => void) {
     this.#options = options
-    this.#link = options.locks === null ? null : link
+    this.#link = options.locks !== null && link !== null && 'createSecret' in link ? link : null
+    this.#markers = link?.server ? new MarkerExchange(link.secret, link.server, (successor) => replaced.learn(successor)) : null
     this.#client = client
     this.#replaced = replaced
     this.#changed = changed
@@ -134,7 +145,7 @@ export class LinkReplacement {
     this.#schedule(0)
   }
 
-  /** Call when the server reports that the link was replaced. */
+  /** Call when the server reports a final Stop. It cannot be verified, but 0.4.0 leaves no marker. */
   handleServerReport(): void {
     this.#replaced.learn(UNKNOWN_SUCCESSOR)
   }
@@ -147,6 +158,7 @@ export class LinkReplacement {
 
   /** Call whenever the client may have changed, also within a node's step. */
   update(): void {
+    this.#markers?.update(this.#replaced.successor, this.#client.replica.link.predecessors)
     const hasNews = this.isReplaced && this.#replacedAt === null
     if (hasNews) this.#replacedAt = this.#options.clock.now()
     if (hasNews || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
@@ -220,7 +232,7 @@ export class LinkReplacement {
     else if (this.state.is === 'replaced') this.#resolve({ ok: false, error: 'lost' })
   }
 
-  /** If only the server has reported a replacement, it may be this browser's. Two successors are better than none. */
+  /** If the successor's id is unknown, the replacement may be this browser's. Two successors are better than none. */
   #hasLost(secret: string): boolean {
     const { successor } = this.#replaced
     return successor !== null && successor !== UNKNOWN_SUCCESSOR && !this.#replaced.hasHeardOf(successorId(secret))

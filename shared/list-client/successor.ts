@@ -6,14 +6,23 @@ import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { Outbox, OutboxSession } from '../supervisor/ports.ts'
 import { keysOf } from '../wire/keys.ts'
+import { createMarker, type LinkMarker } from '../wire/link-marker.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
 import { ListReplica } from './list-replica.ts'
+
+/** Labels an entry of `predecessors` that holds a marker. 0.4.0 retains it, as the proof of a link that no browser has. */
+const MARKER = 'marker'
+
+export function markersIn(predecessors: readonly Predecessor[] = []): readonly LinkMarker[] {
+  return predecessors.flatMap(([label, marker]) => (label === MARKER ? marker : []))
+}
 
 /** The predecessors of the list that continues `old` after `oldSecret` was replaced by `secret`. */
 export function predecessorsAfter(old: ListReplica, oldSecret: string, secret: string): readonly Predecessor[] {
   const successor = successorId(secret)
   const newest: Predecessor = [successor, predecessorProof(oldSecret, successor)]
-  return [...(old.link.predecessors ?? []), newest].slice(-PREDECESSORS_MAX)
+  const marker: Predecessor = [MARKER, createMarker(oldSecret, successor)]
+  return [...(old.link.predecessors ?? []), marker, newest].slice(-PREDECESSORS_MAX)
 }
 
 /**

@@ -2,7 +2,7 @@
 import { REPLACE_LEVEL } from '../limits.ts'
 import { isFields, isId } from './parse.ts'
 
-/** A device that has missed more replacements than this keeps its old copy as a separate list. */
+/** A replacement takes two entries. A device whose link is no longer among them keeps its old copy as a separate list. */
 export const PREDECESSORS_MAX = 100
 
 /** Nothing changes the list after this command. `successor` is a one-way hash of the new secret. */

@@ -5,6 +5,7 @@
 import type { Millis, TabId, Transport, TransportListener, Clock } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
+import type { LinkMarker, MarkerPort, MarkerWatcher } from '../wire/link-marker.ts'
 import { Topology, TOPOLOGY_RULES } from './topology.ts'
 import { MeshFaults } from './fault-switch.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
@@ -17,7 +18,7 @@ export type LinkState = MeshPeerState | 'gone' | 'refused'
 
 const PEERS_MAX = 2 * LIMITS.roomTabs
 
-export class Mesh implements Transport {
+export class Mesh implements Transport, MarkerPort {
   readonly #options: MeshOptions
   readonly #owner: MeshPeerOwner
   readonly #peers = new Map<TabId, MeshPeer>()
@@ -34,6 +35,7 @@ export class Mesh implements Transport {
   /** Whether the signaling server keeps the list. The server reports this on each join and on each change. */
   keepStatus: KeepStatus = {}
   onKeepStatus = (): void => {}
+  #markerWatcher: MarkerWatcher | undefined
   #isSignalingUp = false
   #isRoomFull = false
   #epoch = 0
@@ -102,6 +104,14 @@ export class Mesh implements Transport {
     // An older server sends no `kept` event, so derive the status from its answer.
     if (refusal === null && this.keepStatus.decidedAt === undefined) this.#setKeepStatus({ keeps: request.on })
     return refusal
+  }
+
+  watchMarker(watcher: MarkerWatcher): void {
+    this.#markerWatcher = watcher
+  }
+
+  publishMarkers(markers: readonly LinkMarker[]): void {
+    if (this.#isSignalingUp) this.#signaling?.publishMarkers?.(markers)
   }
 
   pathTo(tab: TabId): PeerPath {
@@ -209,6 +219,7 @@ export class Mesh implements Transport {
       left: (tab) => this.#handleLeft(tab),
       signal: (from, bytes) => this.#handleSignal(from, bytes),
       kept: (status) => this.#setKeepStatus(status),
+      markerWatcher: this.#markerWatcher,
       count: (what) => this.#count(what),
     })
     this.#relays.begin()
@@ -217,6 +228,9 @@ export class Mesh implements Transport {
   #handleSignalingUp(joined: Joined): void {
     this.joined = joined
     this.#isSignalingUp = true
+    // Before the peers, so that a replaced list gives them nothing.
+    if (joined.marker !== undefined) this.#markerWatcher?.found(joined.marker)
+    this.#markerWatcher?.connected()
     const present = new Set(joined.tabs)
     for (const tab of this.#peers.keys()) if (!present.has(tab)) this.#handleLeft(tab)
     for (const tab of present) this.#handleJoined(tab)

@@ -2,6 +2,7 @@
 import type { Millis, TabId } from '../host/ports.ts'
 import { LIMITS } from '../limits.ts'
 import type { IceServer, Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.ts'
+import type { LinkMarker, MarkerWatcher } from '../wire/link-marker.ts'
 import type { Candidate } from './signals.ts'
 
 export type ChannelSignal =
@@ -64,6 +65,8 @@ export interface SignalingClient {
    * this.
    */
   keep?(request: KeepRequest): Promise<KeepFailure | null>
+  /** See `MarkerPort`. */
+  publishMarkers?(markers: readonly LinkMarker[]): void
   close(): void
 }
 
@@ -77,6 +80,8 @@ export interface SignalingEvents {
   signal(from: TabId, bytes: Uint8Array): void
   /** The list's keep status changed, as when a user pressed Keep or Stop. */
   kept?(status: KeepStatus): void
+  /** The client joins with this id, and reports a marker that arrives later. */
+  readonly markerWatcher?: Omit<MarkerWatcher, 'connected'> | undefined
   /** Counts a malformed or refused message. */
   count(what: string): void
 }

@@ -1,7 +1,9 @@
 /** The simulated signaling server. While it is up, it connects pages to each other and reports those that have disconnected. */
 import type { Millis } from '../host/ports.ts'
+import { MarkerStore } from '../marker-store.ts'
+import { markerId, type MarkerPort, type MarkerWatcher } from '../wire/link-marker.ts'
 import type { Prng } from './prng.ts'
-import type { SimTransport } from './transport.ts'
+import type { SimTransport, Station } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 const LATENCY_MS: readonly [Millis, Millis] = [1, 20]
@@ -52,5 +54,98 @@ export class Signaling {
 
   #deliverLater(to: SimTransport, notify: () => void): void {
     this.#simulation.after(this.#prng.between(...LATENCY_MS), () => to.station.deliver(notify))
+  }
+}
+
+interface MarkerClient {
+  readonly station: Station
+  watcher: MarkerWatcher | null
+  /** Null while the page is disconnected. Messages of an earlier connection are lost. */
+  connection: { unwatch(): void } | null
+}
+
+/** The part of the signaling server that holds the markers of replaced links. One serves all rooms. */
+export class SimMarkerServer {
+  readonly #simulation: Simulation
+  readonly #prng: Prng
+  readonly #clients = new Set<MarkerClient>()
+  readonly #isolations = new Set<{ readonly machine: number }>()
+  #store = new MarkerStore(() => this.#simulation.now)
+  #isUp = true
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
+    this.#prng = simulation.prng('markers')
+  }
+
+  /** True if the server holds the marker of this link. */
+  has(secret: string): boolean {
+    return this.#store.get(markerId(secret)) !== undefined
+  }
+
+  connect(station: Station): MarkerPort {
+    const client: MarkerClient = { station, watcher: null, connection: null }
+    return {
+      watchMarker: (watcher) => {
+        client.watcher = watcher
+        this.#clients.add(client)
+        this.#update()
+      },
+      publishMarkers: (markers) => this.#transmit(client, () => markers.forEach((one) => this.#store.add(one, String(station.machine)))),
+    }
+  }
+
+  /** Begins or ends an outage, in which the server retains its markers. */
+  setUp(isUp: boolean): void {
+    this.#isUp = isUp
+    this.#update()
+  }
+
+  /** Loses all markers, as a server without a folder does. The pages reconnect. */
+  restart(): void {
+    const wasUp = this.#isUp
+    this.setUp(false)
+    this.#store = new MarkerStore(() => this.#simulation.now)
+    this.setUp(wasUp)
+  }
+
+  /** Disconnects a machine. Returns a function that reconnects it. */
+  isolate(machine: number): () => void {
+    const isolation = { machine }
+    this.#isolations.add(isolation)
+    this.#update()
+    return () => {
+      this.#isolations.delete(isolation)
+      this.#update()
+    }
+  }
+
+  #update(): void {
+    for (const client of this.#clients) {
+      const { isAlive, machine } = client.station
+      if (!isAlive) this.#clients.delete(client)
+      if (isAlive && this.#isUp && ![...this.#isolations].some((one) => one.machine === machine)) this.#join(client)
+      else {
+        client.connection?.unwatch()
+        client.connection = null
+      }
+    }
+  }
+
+  #join(client: MarkerClient): void {
+    const { station, watcher } = client
+    if (watcher === null || client.connection !== null) return
+    const send = (receive: () => void): void => this.#transmit(client, () => station.answer(receive))
+    client.connection = { unwatch: this.#store.watch(watcher.id, (marker) => send(() => watcher.found(marker))) }
+    const known = this.#store.get(watcher.id)
+    // Without latency, because a real page has the answer to its join before it meets a peer.
+    this.#simulation.after(0, () => known !== undefined && station.answer(() => watcher.found(known)))
+    send(() => watcher.connected())
+  }
+
+  #transmit(client: MarkerClient, arrive: () => void): void {
+    const { connection, station } = client
+    if (connection === null || !station.isAlive) return
+    this.#simulation.after(this.#prng.between(...LATENCY_MS), () => client.connection === connection && arrive())
   }
 }

@@ -14,6 +14,12 @@ export const idOfToken = (token: string): string => hash(token, 'successor id')
 /** Proves that the list with this `successorId` was created by someone who had the link with `secret`. */
 export const predecessorProof = (secret: EditSecret, successor: string): string => hash(secret, `predecessor of ${successor}`)
 
+/** Proves that the link with `secret` was replaced, because members reveal it only then. */
+export const markerKey = (secret: EditSecret): string => hash(secret, 'marker key')
+
+/** Empty if the text is not a key. */
+export const idOfMarkerKey = (key: string): string => hash(key, 'marker id')
+
 function hash(key: string, label: string): string {
   const bytes = fromBase64url(key)
   return bytes === null ? '' : toBase64url(derive(bytes, label, bytes.length))

@@ -18,6 +18,7 @@ const BELOW_UI = ['client/view.ts', 'client/flags.ts', 'client/i18n', 'client/st
 const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/limits.ts': { ours: [], packages: [] },
   'shared/signaling.ts': { ours: ['shared/limits.ts'], packages: [] },
+  'shared/marker-store.ts': { ours: ['shared/wire'], packages: [] },
   'shared/assert.ts': { ours: [], packages: [] },
   'shared/token-bucket.ts': { ours: [], packages: [] },
   'shared/raft': { ours: ['shared/assert.ts'], packages: [] },
@@ -33,7 +34,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
   'shared/supervisor': { ours: UP_TO_HOST, packages: [] },
   'shared/recovery': { ours: UP_TO_SUPERVISOR, packages: [] },
   'shared/keeper': { ours: [...UP_TO_SUPERVISOR, 'shared/signaling.ts'], packages: [] },
-  'shared/list-client': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list'], packages: [] },
+  'shared/list-client': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/list', 'shared/signaling.ts'], packages: [] },
   'shared/room': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery'], packages: [] },
   'shared/mesh': {
     ours: ['shared/host/ports.ts', 'shared/wire', 'shared/limits.ts', 'shared/signaling.ts', 'shared/token-bucket.ts'],
@@ -43,7 +44,10 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
     ours: [...UP_TO_SUPERVISOR, 'shared/mesh', 'shared/signaling.ts', 'shared/token-bucket.ts'],
     packages: ['socket.io-client'],
   },
-  'shared/sim': { ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/keeper', 'shared/list', 'shared/list-client'], packages: [] },
+  'shared/sim': {
+    ours: [...UP_TO_SUPERVISOR, 'shared/recovery', 'shared/keeper', 'shared/list', 'shared/list-client', 'shared/marker-store.ts'],
+    packages: [],
+  },
   'server/signaling': {
     ours: ['shared', 'server/log.ts', 'server/problems.ts', 'server/ip-address.ts', 'server/tcp-limits.ts'],
     packages: ['node:', 'socket.io', 'ioredis', 'rate-limiter-flexible'],

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { RedisBridge } from '../../server/signaling/redis-bridge.ts'
 import { join, leave, type Rooms } from '../../server/signaling/rooms.ts'
+import { MarkerStore } from '../../shared/marker-store.ts'
 import type { JoinRequest } from '../../shared/signaling.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
 import { connect, ended, joined, randomToken, ROOM, said, start, using } from './fixture.ts'
@@ -56,7 +57,7 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
 
   test('N14: a tab keeps its room slot when a slow server belatedly announces its old socket joining and leaving', async () => {
     let deliver: (message: object) => unknown = () => null
-    const connection = { onMessage: (listener: typeof deliver) => (deliver = listener), publish() {}, end() {} }
+    const connection = { onMessage: (listener: typeof deliver) => (deliver = listener), onReconnect() {}, publish() {}, end() {} }
     const bridge = new RedisBridge(connection as never, () => {})
     ended.push(() => bridge.end())
     const rooms: Rooms = new Map()
@@ -65,7 +66,7 @@ describe.runIf(hasRedis)('Signaling servers that share a Redis', () => {
       join(rooms, { ...request, socket }, { rooms: 9, roomTabs: 9 })
       return { joined: { tabs: [], ice: [] }, signal() {}, leave: () => void leave(rooms, { ...request, socket }) }
     }
-    bridge.begin({ rooms, seat, deliver() {}, count() {} }, null)
+    bridge.begin({ rooms, markers: new MarkerStore(Date.now), seat, deliver() {}, count() {} }, null)
     const placed = (socket: string) => ({ seat: { room: ROOM, tab: 'a', token: 'one token', socket }, address: null })
     deliver({ from: 'quick', is: 'seated', placed: placed('newer') })
     deliver({ from: 'slow', is: 'everybody', placed: [placed('older')], changes: 1 })

@@ -75,7 +75,8 @@ export class NodeBrowser {
         device: 'phone',
         isSeen: () => visibility.isSeen,
       },
-      (options) => ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed()), {}, link),
+      (options, server) =>
+        ListClient.open({ ...options, restAfter }, () => changes.forEach((changed) => changed()), {}, { ...link, server }),
     )
     return new NodeTab(opened, secret, changes, visibility)
   }

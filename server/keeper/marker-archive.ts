@@ -1,0 +1,73 @@
+/** Saves the server's markers of replaced links in the keeper's folder, as one record, so that they outlast a restart (G26). */
+import type { MarkerStore } from '../../shared/marker-store.ts'
+import { isMarker } from '../../shared/signaling.ts'
+import type { KeeperStorage } from './storage.ts'
+
+const KEY = 'markers'
+/** The minimum time between two writes, because any client can cause one. */
+const SAVE_EVERY_MS = 10_000
+
+export class MarkerArchive {
+  readonly #storage: KeeperStorage
+  readonly #markers: MarkerStore
+  #isOpen = false
+  #isDirty = false
+  #timer: NodeJS.Timeout | undefined
+
+  constructor(storage: KeeperStorage, markers: MarkerStore) {
+    this.#storage = storage
+    this.#markers = markers
+  }
+
+  /** A damaged record counts as empty. Devices publish their markers again. */
+  async load(): Promise<void> {
+    const prefix = crypto.randomUUID()
+    for (const row of parse(await this.#storage.get(KEY))) {
+      const [marker, source, at]: readonly unknown[] = Array.isArray(row) ? row : []
+      if (isMarker(marker) && typeof source === 'number' && typeof at === 'number') this.#markers.add(marker, `${prefix} ${source}`, at)
+    }
+  }
+
+  /** Starts saving. Call it once the folder is in use, because a write would create it. */
+  open(): void {
+    if (this.#isOpen) return
+    this.#isOpen = true
+    this.#markers.onStored(() => this.#handleChange())
+    if (this.#markers.all.length > 0) this.#handleChange()
+  }
+
+  /** Starts the last write, which closing the storage awaits. */
+  close(): void {
+    this.#save()
+    this.#isOpen = false
+    clearTimeout(this.#timer)
+  }
+
+  #handleChange(): void {
+    this.#isDirty = true
+    if (this.#timer === undefined) this.#save()
+  }
+
+  #save(): void {
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+    if (!this.#isOpen || !this.#isDirty) return
+    this.#isDirty = false
+    this.#timer = setTimeout(() => this.#save(), SAVE_EVERY_MS).unref()
+    const { all } = this.#markers
+    // Sources are numbered, so that the folder holds no IP address.
+    const numbers = new Map(all.map(({ source }, index) => [source, index]))
+    const rows = all.map(({ marker, source, at }) => [marker, numbers.get(source), at])
+    // The storage reports a failure itself.
+    this.#storage.write([{ type: 'put', key: KEY, value: Buffer.from(JSON.stringify(rows)) }]).catch(() => (this.#isDirty = true))
+  }
+}
+
+function parse(value: Uint8Array | undefined): readonly unknown[] {
+  try {
+    const rows: unknown = JSON.parse(new TextDecoder().decode(value))
+    return Array.isArray(rows) ? rows : []
+  } catch {
+    return []
+  }
+}
