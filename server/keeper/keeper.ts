@@ -11,6 +11,7 @@ import { lastOf, readJournal } from '../../shared/supervisor/stored-log.ts'
 import { stateOf } from '../../shared/supervisor/node-state.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
+import { markerId } from '../../shared/wire/link-marker.ts'
 import { isSecret, type EditSecret } from '../../shared/wire/share-link.ts'
 import { AddressRate } from '../signaling/limits.ts'
 import { reasonOf, type Logger } from '../log.ts'
@@ -77,6 +78,7 @@ export class Keeper implements ListKeeper {
   readonly #disk: KeeperDisk
   readonly #decisions: DecisionStore
   readonly #markerArchive: MarkerArchive | undefined
+  readonly #unwatchMarkers: ((() => void) | undefined)[] = []
   readonly #secrets = new Map<string, EditSecret>()
   /** The time of the Keep for each list whose data is not known to have arrived, oldest first. */
   readonly #awaited = new Map<string, Millis>()
@@ -200,6 +202,7 @@ export class Keeper implements ListKeeper {
   /** Hands the open lists over to their connected tabs, and closes the storage. */
   async close(): Promise<void> {
     clearInterval(this.#sweepTimer)
+    for (const unwatch of this.#unwatchMarkers) unwatch?.()
     await this.#openLists.closeAll()
     await this.#requests.settled()
     this.#markerArchive?.close()
@@ -227,6 +230,8 @@ export class Keeper implements ListKeeper {
       if (decision?.on !== true) this.#decisions.assumeKept(room, Math.max(Math.floor(visitedAt), (decision?.at ?? 0) + 1))
       this.#secrets.set(room, secret)
       this.#awaited.set(room, visitedAt)
+      // The folder may come from a backup that is older than the replacement, and nobody may ever open the old link again.
+      this.#unwatchMarkers.push(this.#options.markers?.watch(markerId(secret), () => void this.#stopReplaced(room)))
     }
     await this.#markerArchive?.load()
     this.#markerArchive?.open()

@@ -15,6 +15,8 @@ export type LinkFact =
   | 'copy secret'
   /** The server is yet to be asked to keep this list in place of its predecessor. The value is the predecessor's secret. */
   | 'kept predecessor'
+  /** Markers of earlier links, which the list itself may lack. The value has them separated by spaces. */
+  | 'markers'
 
 /** Stands for the successor's id if the server has reported the replacement without proving that id. */
 export const UNKNOWN_SUCCESSOR = '?'

@@ -6,13 +6,14 @@ import type { Millis, Result } from '../host/ports.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord, OutboxSession } from '../supervisor/ports.ts'
 import { keysOf } from '../wire/keys.ts'
-import type { MarkerPort } from '../wire/link-marker.ts'
+import { createMarker, type MarkerPort } from '../wire/link-marker.ts'
 import { successorId, successorToken } from '../wire/link-proofs.ts'
 import { FinalEntry } from './final-entry.ts'
 import { factIn, putFact, removeFact, storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { MarkerExchange } from './marker-exchange.ts'
 import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
+import { recoverMarkers, storedMarkers, storeMarkers } from './recovered-markers.ts'
 import type { ReplacedLink } from './replaced-link.ts'
 import { predecessorsAfter, storeIndependent, storeSuccessor } from './successor.ts'
 
@@ -153,6 +154,7 @@ export class LinkReplacement {
   /** Call with the list's registry records whenever they are read. */
   handleRecords(records: readonly NodeRecord[]): void {
     this.#replaced.handleRecords(records)
+    this.#markers?.publish(storedMarkers(records))
     this.#newSecret ??= factIn(records, 'new secret')
   }
 
@@ -220,16 +222,37 @@ export class LinkReplacement {
     const secret = this.#newSecret
     if (!this.isReplaced) {
       if (secret !== null) this.#finalEntry.propose(this.#client.host, successorId(secret))
-      if (this.#mayHavePredecessors) this.#isMerged = await this.#merger.merge(link.secret, () => link.createSecret())
+      if (this.#mayHavePredecessors) await this.#mergePredecessors(link)
       return
     }
     if (secret !== null && !this.#hasLost(secret) && this.#successor === null) await this.#complete(link.secret, secret)
     // Until another successor is in the log, this browser's own command may still turn out to be the first.
     else if (secret !== null && this.#hasLost(secret) && this.#client.currentReplica.link.replacedBy !== undefined)
       await this.#discard(secret)
-    this.#successor = await storedSuccessor(registry, room)
+    await this.#findSuccessor(link.secret)
     if (this.#successor !== null) this.#resolve({ ok: true, value: this.#successor })
     else if (this.state.is === 'replaced') this.#resolve({ ok: false, error: 'lost' })
+  }
+
+  /** The markers come first, because the merge forgets the old secrets. */
+  async #mergePredecessors(link: PageLink): Promise<void> {
+    const { registry, room } = this.#options
+    const markers = await recoverMarkers(registry, this.#client.currentReplica.link.predecessors)
+    this.#markers?.publish(markers)
+    await storeMarkers(registry, room, markers)
+    if (this.#isClosed || !this.#mayHavePredecessors) return
+    this.#isMerged = await this.#merger.merge(link.secret, () => link.createSecret())
+  }
+
+  /** The successor gets this list's markers, because the page follows at once, perhaps before it has reached the server. */
+  async #findSuccessor(oldSecret: string): Promise<void> {
+    const { registry, room } = this.#options
+    const successor = await storedSuccessor(registry, room)
+    if (successor !== null && this.#successor === null) {
+      const marker = createMarker(oldSecret, this.#replaced.successor ?? UNKNOWN_SUCCESSOR)
+      await storeMarkers(registry, keysOf(successor).room, [...storedMarkers(await registry.nodes(room)), marker])
+    }
+    this.#successor = successor
   }
 
   /** If the successor's id is unknown, the replacement may be this browser's. Two successors are better than none. */
@@ -255,6 +278,7 @@ export class LinkReplacement {
       await putFact(registry, room, 'successor', keysOf(secret).room)
       await removeFact(registry, room, 'new secret')
     })
+    await this.#findSuccessor(oldSecret)
     this.#newSecret = null
   }
 

@@ -65,37 +65,42 @@ test('K22: a keeper erases a replaced list by itself, and after a restart still 
   const newcomer = await open(new NodeBrowser((await start({ keep })).port), secret)
   expect(await newcomer.keep(true)).toBe('not-stored')
   expect([newcomer.keepStatus, newcomer.items]).toMatchObject([{ keeps: false, decidedAt: FINAL_STOP }, []])
+  // A `NodeTab` ignores the final Stop, so only the saved marker can have told it.
+  expect(newcomer.client.link.isReplaced).toBe(true)
 })
 
-test('K22: a server restored from an earlier backup erases the list once a tab that saw the replacement has visited', async () => {
-  const [keep, backup] = [emptyFolder(), emptyFolder()]
-  const first = await start({ keep })
-  const { port } = first
-  const home = new NodeBrowser(port)
-  const secret = await home.createList(ITEM)
-  const before = await open(home, secret)
-  await before.keep(true)
-  await before.until(isLedByKeeper)
-  before.close()
-  await first.close()
-  cpSync(keep, backup, { recursive: true })
+test.each(['old', 'new'])(
+  'K22: a server restored from an earlier backup erases the list once the replacing device has opened the %s link',
+  async (link) => {
+    const [keep, backup] = [emptyFolder(), emptyFolder()]
+    const first = await start({ keep })
+    const { port } = first
+    const home = new NodeBrowser(port)
+    const secret = await home.createList(ITEM)
+    const before = await open(home, secret)
+    await before.keep(true)
+    await before.until(isLedByKeeper)
+    before.close()
+    await first.close()
+    cpSync(keep, backup, { recursive: true })
 
-  const second = await start({ keep, port })
-  const tab = await open(home, secret)
-  expect(await tab.add('Lamp')).toMatchObject({ ok: true })
-  await replace(tab)
-  tab.close()
-  await second.close()
+    const second = await start({ keep, port })
+    const tab = await open(home, secret)
+    expect(await tab.add('Lamp')).toMatchObject({ ok: true })
+    const successor = await replace(tab)
+    tab.close()
+    await second.close()
 
-  await start({ keep: backup, port })
-  expect(contains(backup, ITEM)).toBe(true)
-  const visitor = await open(home, secret)
-  await vi.waitFor(() => expect(contains(backup, ITEM)).toBe(false), PATIENTLY)
-  visitor.close()
-  const newcomer = await open(new NodeBrowser(port), secret)
-  await vi.waitFor(() => expect(newcomer.keepStatus.decidedAt).toBe(FINAL_STOP), PATIENTLY)
-  expect([newcomer.keepStatus.keeps, newcomer.items]).toEqual([false, []])
-})
+    await start({ keep: backup, port })
+    expect(contains(backup, ITEM)).toBe(true)
+    const visitor = await open(home, link === 'old' ? secret : successor)
+    await vi.waitFor(() => expect(contains(backup, ITEM)).toBe(false), PATIENTLY)
+    visitor.close()
+    const newcomer = await open(new NodeBrowser(port), secret)
+    await vi.waitFor(() => expect(newcomer.keepStatus.decidedAt).toBe(FINAL_STOP), PATIENTLY)
+    expect([newcomer.keepStatus.keeps, newcomer.items]).toEqual([false, []])
+  },
+)
 
 test('K22: a full server keeps the new list in place of the old one, even if its keeper has not noticed the replacement', async () => {
   const { port } = await start({ keep: emptyFolder(), keeperLimits: { lists: 1 } })
@@ -110,11 +115,8 @@ test('K22: a full server keeps the new list in place of the old one, even if its
   expect(oldTab.keepStatus).toEqual({ keeps: false, decidedAt: FINAL_STOP })
 })
 
-test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of the replacement', async () => {
-  const { port } = await start({})
-  const home = new NodeBrowser(port)
-  const secret = await home.createList(ITEM)
-  const tab = await open(home, secret)
+/** Runs `flotilla keep` in this process. */
+function keepRemotely(port: number, secret: string): { readonly folder: string; readonly states: readonly RemoteListState['is'][] } {
   const [folder, clock] = [emptyFolder(), systemClock()]
   const storage = new KeeperStorage(folder, new Problems(() => {}))
   const states: RemoteListState['is'][] = []
@@ -123,6 +125,15 @@ test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of 
   const list = new RemoteList({ ...ports, server, secret, onState: ({ is }) => void states.push(is) })
   void list.run()
   onTestFinished(() => list.close().then(() => storage.close()))
+  return { folder, states }
+}
+
+test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of the replacement', async () => {
+  const { port } = await start({})
+  const home = new NodeBrowser(port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  const { folder, states } = keepRemotely(port, secret)
   await vi.waitFor(() => expect(states).toContain('kept'), PATIENTLY)
   await replace(tab)
   tab.close()
@@ -131,4 +142,16 @@ test('K22: `flotilla keep` erases a replaced list, and still tells newcomers of 
   const newcomer = await open(new NodeBrowser(port), secret)
   await newcomer.until(({ client }) => client.link.isReplaced)
   expect(newcomer.items).toEqual([])
+})
+
+test('G26: `flotilla keep` learns of a replacement that it missed, from a server that keeps no lists', async () => {
+  const { port } = await start({})
+  const home = new NodeBrowser(port)
+  const secret = await home.createList(ITEM)
+  const tab = await open(home, secret)
+  await tab.add('Lamp')
+  await open(home, await replace(tab))
+  tab.close()
+  const { states } = keepRemotely(port, secret)
+  await vi.waitFor(() => expect(states).toContain('replaced'), PATIENTLY)
 })
