@@ -137,8 +137,8 @@ export interface Room<State, Commands, Me> {
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
   /**
-   * One function per command. Each takes at most one argument, and resolves with the command's result once it is agreed. Rejects if the
-   * command throws or is unknown, if its argument is not plain data or too large, or after `leave`.
+   * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once it is agreed.
+   * Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after `leave`.
    */
   readonly do: Doing<Commands>
   /**
@@ -206,7 +206,14 @@ type PlainData<T> = T extends string | number | boolean | null | undefined
 /** No value has this type, so the compiler shows `Text` in its error. */
 type TypeMessage<Text extends string> = { readonly [Key in Text]: never }
 
-type PlainState<State> = State & ([State] extends [PlainData<State>] ? unknown : PlainData<State>)
+/**
+ * `Problem` if `T` is known not to extend `Expected`, otherwise `unknown`. A plain conditional type would also refuse a generic `T`. An
+ * undecided index is replaced by its constraint, which leaves out a branch of type `any`.
+ */
+// oxlint-disable-next-line typescript/no-explicit-any -- see above
+type Check<T, Expected, Problem> = { ok: unknown; [failed: number]: Problem }[[T] extends [Expected] ? 'ok' : any]
+
+type PlainState<State> = State & Check<State, PlainData<State>, PlainData<State>>
 
 /** The names of the commands that return a promise. A result of type `any` or `never` is accepted. */
 type AsyncNames<Commands> = {
@@ -219,7 +226,7 @@ type AsyncNames<Commands> = {
 
 type CheckedCommands<State, Commands, Names extends PropertyKey> = Commands &
   CallableByThis<State, Names> &
-  ([AsyncNames<Commands>] extends [never] ? unknown : Record<AsyncNames<Commands>, TypeMessage<'A command must be synchronous'>>)
+  Check<AsyncNames<Commands>, never, Record<AsyncNames<Commands>, TypeMessage<'A command must be synchronous'>>>
 
 /** Only the names are inferred: `ThisType<Commands>` would make TypeScript settle `Commands` before it has seen them all. */
 type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } &

@@ -173,3 +173,26 @@ export function genericWrapper<State extends object, Commands extends Record<str
 ): Promise<Room<State, Commands, object>> {
   return openRoom({ ...options, server: '/signaling/' })
 }
+
+export function genericParts<State extends object, Commands extends Record<string, Command<State>>>(
+  start: State,
+  commands: Commands,
+): Promise<Room<State, Commands, object>> {
+  const options: RoomOptions<State, Commands, object> = { start, commands }
+  void openRoom(options)
+  void openRoom<State, Commands>({ start, commands })
+  void openRoom(defineRoom({ start, commands }))
+  return openRoom({ start, commands })
+}
+
+export async function genericValue<Value>(value: Value): Promise<void> {
+  const room = await openRoom({ start: { value, history: [value] }, commands: { set: (state, next: Value) => (state.value = next) } })
+  void room.state.history.length
+}
+
+export async function callerOfGenericWrapper(): Promise<void> {
+  const open = <State extends object, Commands extends Record<string, Command<State>>>(start: State, commands: Commands) =>
+    openRoom({ start, commands })
+  const room = await open({ count: 0 }, { add: (state, step: number) => (state.count += step) })
+  typeOf(await room.do.add(1)).is<number>()
+}
