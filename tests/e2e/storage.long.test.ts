@@ -2,7 +2,8 @@
 import type { BrowserContext } from 'playwright-core'
 import { afterAll, expect, test } from 'vitest'
 import { startChromium } from '../support/browser.ts'
-import { released, type Released } from '../support/released.ts'
+import { fillStorage } from '../support/released-storage.ts'
+import { released } from '../support/released.ts'
 import { serveSite } from '../support/site.ts'
 import { TestEnvironment } from '../support/environment.ts'
 
@@ -67,39 +68,7 @@ test('a list stored by the released build opens with its items, its node id and 
   const stored = released()
   await environment.play(async (scenario) => {
     const tab = await scenario.open('A', 'A')
-    await scenario.until('the page made its database', () => tab.page.evaluate(async () => (await indexedDB.databases()).length > 0))
-    // Passed as JSON, because the type is too deep for Playwright's serialization types.
-    await tab.page.evaluate(async (text) => {
-      const { origin, journals } = JSON.parse(text) as Pick<Released, 'origin' | 'journals'>
-      const buckets = (navigator as unknown as { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } })
-        .storageBuckets
-      const valueOf = (value: unknown): unknown =>
-        typeof value === 'object' && value !== null && 'bytes' in value
-          ? Uint8Array.from(atob(String(value.bytes)), (letter) => letter.charCodeAt(0))
-          : value
-      const fill = (factory: IDBFactory, name: string, stores: Readonly<Record<string, readonly (readonly [IDBValidKey, unknown])[]>>) =>
-        new Promise<void>((resolve, reject) => {
-          const request = factory.open(name, 1)
-          request.addEventListener('upgradeneeded', () => Object.keys(stores).forEach((store) => request.result.createObjectStore(store)))
-          request.addEventListener('success', () => {
-            const transaction = request.result.transaction(Object.keys(stores), 'readwrite')
-            for (const [name, rows] of Object.entries(stores)) {
-              const store = transaction.objectStore(name)
-              for (const [key, value] of rows) store.put(valueOf(value), ...(store.keyPath === null ? [key] : []))
-            }
-            transaction.addEventListener('complete', () => {
-              request.result.close()
-              resolve()
-            })
-            transaction.addEventListener('abort', () => reject(transaction.error ?? new Error('aborted')))
-          })
-        })
-      await fill(indexedDB, 'flotilla', origin)
-      for (const [node, records] of Object.entries(journals)) {
-        const { indexedDB: factory } = await buckets.open(`flotilla-node-${node}`)
-        await fill(factory, 'journal', { records })
-      }
-    }, JSON.stringify(stored))
+    await fillStorage(scenario, tab, stored)
     await tab.page.goto(`${scenario.url}#${stored.agreed.link}`)
     await tab.reload()
     await scenario.until('the list is there', async () => (await tab.items()).length === stored.agreed.items.length)

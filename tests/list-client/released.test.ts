@@ -39,8 +39,12 @@ test.each(BUILDS)('a list stored by build %s opens with the same node, items, na
   const { name, items } = client.replica.agreed.view()
   expect(name).toBe(agreed.name)
   expect(
-    items.map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
-  ).toEqual(agreed.items)
+    items
+      .filter(({ heading }) => !heading)
+      .map(({ id, text, done, revision, holder }) => ({ id, text, done, revision, ...(holder !== undefined && { holder }) })),
+  ).toEqual(agreed.items.map((item) => ({ ...item, section: undefined })))
+  const rows = [...agreed.items.filter(({ section }) => !section), ...(agreed.sections ?? []).flatMap((one) => [one, ...one.items])]
+  expect(items.map(({ id, text }) => [id, text])).toEqual(rows.map(({ id, text }) => [id, text]))
   const waiting = client.proposals.pending().map(({ session, seq, bytes }) => ({ ...client.replica.read(bytes), session, seq }))
   expect(waiting).toEqual(agreed.pending)
 })
@@ -50,7 +54,7 @@ test.each(BUILDS)(
   async (build) => {
     const { machine, options, agreed } = await stored(build)
     // A new cluster starts at the lowest level with unions, unless the list already has a higher one.
-    const level = build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
+    const level = build === '5f98917a' ? 6 : build === 'c2ae9ae' || build === '17beb1e' ? REPLICA.eagerLevel : UNION_LEVEL
     const replication = { ...REPLICA, levels: { min: 1, max: level } }
     const list = await ListClient.open({ ...options, replication }, () => {})
     await machine.clock.pass(1_000)
@@ -61,7 +65,9 @@ test.each(BUILDS)(
     expect(name).toBe(agreed.name)
     const texts = items.map(({ text }) => text)
     expect(texts).toEqual(expect.arrayContaining(agreed.items.map(({ text }) => text)))
-    expect(texts).toHaveLength(agreed.items.length + agreed.pending.filter((command) => command['type'] === 'add').length)
+    expect(texts).toHaveLength(
+      agreed.items.length + (agreed.sections?.length ?? 0) + agreed.pending.filter((command) => command['type'] === 'add').length,
+    )
   },
 )
 

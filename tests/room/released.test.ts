@@ -13,6 +13,7 @@ import { REPLICA } from '../../shared/limits.ts'
 import { missingCommands } from '../../shared/room/missing-commands.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
+import { bytesIn, readFixture, type StoredBrowser } from '../support/released.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
 interface StoredRoom {
@@ -53,4 +54,29 @@ test('O7: the logged commands of a room stored by build 17beb1e survive a forced
   const log = storedLog(read.value)
   const missing = missingCommands({ log, replica: replayLog(empty(), log)! }, empty())
   expect(missing.map(({ argument }) => argument)).toEqual(WORDS.slice(-21).map((word) => ({ word })))
+})
+
+/** The state of a room of format 2 in a Chromium. `cards` was logged in parts, `ring` has fired, and `close` is due in a minute. */
+interface Auction {
+  cards: string[]
+  names: string[]
+  rung: number
+  closed: number
+  closesAt: number
+}
+
+test('O13: a room stored by build 5f98917a opens with its full state, and fires only the timer that was still due', async () => {
+  const { state, origin, journals } = readFixture('released-room-6') as StoredBrowser & { readonly state: Auction }
+  const commands = { ring: (auction: Auction) => ++auction.rung, close: (auction: Auction) => ++auction.closed }
+  const rooms = await Rooms.begin({}, { commands, timers: { ring: () => 1, close: (auction: Auction) => auction.closesAt } })
+  const browser = new Machine()
+  const node = origin.nodes[0]![1] as unknown as NodeRecord
+  browser.storage.machine = (origin.settings.find(([key]) => key === 'machine')![1] as { readonly id: string }).id
+  browser.storage.nodes.set(node.node, { ...node, room: ROOM })
+  browser.storage.journals.set(node.node, new Map(journals[node.node]!.map(([number, value]) => [Number(number), bytesIn(value)])))
+  const tab = await rooms.tab(browser, 'ann', { skew: state.closesAt - 30_000 - rooms.first.clock.wall() })
+  await rooms.pass(20_000)
+  expect(tab.replica.agreed).toEqual(state)
+  await rooms.pass(20_000)
+  expect(tab.replica.agreed).toEqual({ ...state, rung: 1, closed: 1 })
 })

@@ -2,11 +2,11 @@
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import { afterAll } from 'vitest'
 import { KeeperStorage, type KeyChange } from '../../server/keeper/storage.ts'
 import { startServer, type RunningServer } from '../../server/server.ts'
 import { NodeBrowser } from '../support/node-tab.ts'
+import { readFixture } from '../support/released.ts'
 
 /** Cleanup functions, called in reverse order after all tests of a file. */
 export const cleanups: (() => unknown)[] = []
@@ -42,16 +42,20 @@ interface ReleasedList {
 }
 
 /** Folders written by release 17beb1e. Never regenerate them. */
-export const RELEASED = JSON.parse(
-  gunzipSync(readFileSync(new URL('../support/released-folders.json.gz', import.meta.url))).toString(),
-) as ReleasedFolders
+export const RELEASED = readFixture('released-folders') as ReleasedFolders
 
-/** A fresh copy of a released folder, with that release's file modes. */
-export function releasedFolder(kind: keyof ReleasedFolders = 'keeper'): string {
+/**
+ * Written by release 5f98917a. The keeper has one list with a heading, whose link was replaced, and `backup` is its backup file as base64.
+ * The room has format 2, and its timer `count: () => 1` has fired.
+ */
+export const RELEASED_WITH_BACKUP = readFixture('released-folders-6') as ReleasedFolders & { readonly backup: string }
+
+/** A fresh copy of a released folder, with the file modes of 17beb1e. */
+export function releasedFolder(kind: keyof ReleasedFolders = 'keeper', release = RELEASED): string {
   const folder = newFolder()
   mkdirSync(folder)
   chmodSync(folder, 0o755)
-  for (const [name, base64] of Object.entries(RELEASED[kind].files)) writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
+  for (const [name, base64] of Object.entries(release[kind].files)) writeFileSync(join(folder, name), Buffer.from(base64, 'base64'))
   return folder
 }
 

@@ -10,6 +10,7 @@ const FILES: { readonly [build in Build]: string } = {
   d7a43f6: 'released-page-3',
   c2ae9ae: 'released-page-4',
   '17beb1e': 'released-page-5',
+  '5f98917a': 'released-page-6',
 }
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' }
 

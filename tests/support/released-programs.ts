@@ -1,10 +1,12 @@
 /**
- * The server and the room library of release 17beb1e. The server is its `server/main.ts`, bundled by esbuild with all packages left
+ * The server and the room library of a release. The server is its `server/main.ts`, bundled by esbuild with all packages left
  * external, and `room.js` is from its `dist`.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
+
+const FILES = { '17beb1e': 'released-programs-5', '5f98917a': 'released-programs-6' } as const
 
 export interface ReleasedPrograms {
   /** The path of the server's entry point, for `node`. */
@@ -14,12 +16,12 @@ export interface ReleasedPrograms {
   remove(): void
 }
 
-/** Unpacks the programs inside `node_modules`, where the server finds its packages. Only it still needs `@scure/base`. */
-export function unpackReleasedPrograms(): ReleasedPrograms {
+/** Unpacks the programs inside `node_modules`, where the server finds its packages. Only 17beb1e still needs `@scure/base`. */
+export function unpackReleasedPrograms(build: keyof typeof FILES = '17beb1e'): ReleasedPrograms {
   const cache = join(import.meta.dirname, '../../node_modules/.cache')
   mkdirSync(cache, { recursive: true })
   const folder = mkdtempSync(join(cache, 'released-'))
-  const packed = gunzipSync(readFileSync(join(import.meta.dirname, 'released-programs-5.json.gz')))
+  const packed = gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`)))
   const files = JSON.parse(packed.toString()) as Readonly<Record<string, string>>
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
   return { server: join(folder, 'main.mjs'), roomLibrary: join(folder, 'room.js'), remove: () => rmSync(folder, { recursive: true }) }

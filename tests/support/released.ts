@@ -2,25 +2,31 @@
  * What released builds stored in a Chromium. The page created a list and six items; one was ticked, one moved, one deleted, one edited, and
  * the list was renamed. 3,000 further commands caused a snapshot. A second machine joined, voted and crashed. Then an item was added and
  * another ticked, and these two edits wait in the outbox. Each file has every store of `flotilla`, every record of the journal (bytes as
- * base64), and the status of the page. In the later builds, the other machine also edited an item. In d7a43f6 an edit was undone, and from c2ae9ae on an item was taken.
+ * base64), and the status of the page. In the later builds, the other machine also edited an item. In d7a43f6 an edit was undone, and from
+ * c2ae9ae on an item was taken. In 5f98917a two headings were added, one on each side of the snapshot, and the list was sorted.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import type { ConsoleItem } from '../../client/tab/console.ts'
+import type { ConsoleItem, ConsoleSection } from '../../client/tab/console.ts'
 
 export type StoredValue = { readonly bytes: string } | number | Readonly<Record<string, unknown>>
 export type StoredRows = readonly (readonly [IDBValidKey, StoredValue])[]
 
-export interface Released {
+export interface Released extends StoredBrowser {
   readonly agreed: {
     readonly name: string
     readonly node: string
     /** The secret of the list. */
     readonly link: string
     readonly items: readonly ConsoleItem[]
+    readonly sections?: readonly ConsoleSection[]
     readonly pending: readonly Readonly<Record<string, unknown>>[]
   }
+}
+
+export interface StoredBrowser {
+  readonly localStorage?: Readonly<Record<string, string>>
   readonly origin: Readonly<Record<'settings' | 'lists' | 'nodes' | 'commands' | 'settled', StoredRows>>
   /** The journal records, by node id. */
   readonly journals: Readonly<Record<string, StoredRows>>
@@ -28,9 +34,9 @@ export interface Released {
 
 /**
  * The released builds, by commit. The first is 0.1.0 (protocol 3), the second creates lists at level 3, the third has protocol 6 and level
- * 4, and the fourth protocol 7.
+ * 4, the fourth protocol 7, and the fifth (0.4.0) protocol 9 and level 6.
  */
-export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e'] as const
+export const BUILDS = ['d1d1027', 'd7a43f6', 'c2ae9ae', '17beb1e', '5f98917a'] as const
 export type Build = (typeof BUILDS)[number]
 
 const FILES: { readonly [build in Build]: string } = {
@@ -38,10 +44,16 @@ const FILES: { readonly [build in Build]: string } = {
   d7a43f6: 'released-3',
   c2ae9ae: 'released-4',
   '17beb1e': 'released-5',
+  '5f98917a': 'released-6',
 }
 
 export function released(build: Build = 'd1d1027'): Released {
-  return JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${FILES[build]}.json.gz`))).toString()) as Released
+  return readFixture(FILES[build]) as Released
+}
+
+/** The contents of `<name>.json.gz` in this folder. Released code wrote these files, so never regenerate them. */
+export function readFixture(name: string): unknown {
+  return JSON.parse(gunzipSync(readFileSync(join(import.meta.dirname, `${name}.json.gz`))).toString())
 }
 
 export function bytesIn(value: StoredValue): Uint8Array {
