@@ -47,6 +47,16 @@ export class AutopilotDriver {
     }
   }
 
+  /**
+   * Forgets the farewell of each node that has restarted. The node would otherwise count as departed until its first ack, and be removed as
+   * soon as it is admitted. Call this before `routes` records the HELLO.
+   */
+  handleHello({ hosted }: Pick<Hello, 'hosted'>, routes: Routes): void {
+    for (const { node, incarnation } of hosted) {
+      if (incarnation > routes.incarnationOf(node)) this.#farewells.delete(node)
+    }
+  }
+
   /** The leader's next membership change or leadership transfer. Null if there is none, or if the autopilot ran a moment ago. */
   advise(
     node: RaftNode,
