@@ -38,6 +38,9 @@ interface PendingWrite {
 /** The room of the simulation's only list. */
 export const ROOM = 'room'
 
+/** The highest levels of the releases that lack the current one: 0.2.0 and 0.3.0 have level 4, and 0.1.0 has level 2. */
+export const OLDER_LEVELS = [4, 2] as const
+
 /** The tab in which a page is loaded. Its remembered node survives a reload, and a duplicated tab inherits it. */
 export interface BrowserTab {
   readonly name: string
@@ -45,8 +48,10 @@ export interface BrowserTab {
   page: SimPage | null
   /** How many pages the tab has loaded. */
   loads: number
-  /** The tab loads the previous build. */
+  /** The tab loads an earlier release. */
   isOlder?: boolean
+  /** The highest level of that release, one of `OLDER_LEVELS`. The default is the first. */
+  olderLevel?: number
   /** The tab is not visible. */
   isHidden?: boolean
 }
@@ -187,7 +192,8 @@ export class SimPage implements Station {
     const { simulation, profile } = this.#owner
     const { newBuildAt, oldBuilds } = profile
     const isNew = simulation.now >= newBuildAt && !simulation.prng(`build ${this.seat.name} ${this.seat.loads}`).chance(oldBuilds)
-    return { min: LEVELS.min, max: LEVELS.max + (isNew ? 1 : this.seat.isOlder === true ? -1 : 0) }
+    const { isOlder = false, olderLevel = OLDER_LEVELS[0] } = this.seat
+    return { min: LEVELS.min, max: isNew ? LEVELS.max + 1 : isOlder ? olderLevel : LEVELS.max }
   }
 
   /** True if the page met a newer level and needs a reload. */

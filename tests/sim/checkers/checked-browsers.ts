@@ -64,7 +64,7 @@ export class CheckedBrowsers extends Browsers {
     for (const page of this.tabs) this.#recordShown(page)
     const { truth, tabs, browsers } = this
     const final = tabs[0]!.client!.replica
-    const authors = this.#hadOlderBuilds ? [] : browsers.map(({ id }) => id)
+    const authors = this.#hadOlderBuilds && this.storageFaults > 0 ? [] : browsers.map(({ id }) => id)
     const problem = truth.lostIn(final, authors) ?? truth.problemWith(final, truth.required)
     if (problem !== null) this.simulation.fail('no agreed edit is lost silently', problem)
     this.#failOnSection(truth.sections.problemIn(final.agreed))

@@ -6,7 +6,7 @@ import { configurationOf } from '../../../shared/raft/node.ts'
 import { CheckedBrowsers } from '../checkers/checked-browsers.ts'
 import { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
-import type { SimPage } from '../../../shared/sim/page.ts'
+import { OLDER_LEVELS, type SimPage } from '../../../shared/sim/page.ts'
 import { drawProfile } from '../../../shared/sim/parameters.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { RunResult } from '../harness/run-result.ts'
@@ -131,6 +131,7 @@ function runWorkload(browsers: Browsers, prng: Prng, end: Millis, choose: Choose
 function openTab(browsers: Browsers, machine: SimMachine, isOlder: boolean): void {
   const tab = machine.tabs.find(({ page }) => page === null) ?? machine.newTab(machine.tabs[0]?.remembered ?? null)
   tab.isOlder = isOlder
+  tab.olderLevel = browsers.simulation.prng(`release ${tab.name} ${tab.loads}`).pick(OLDER_LEVELS)
   browsers.open(machine, tab)
 }
 
