@@ -178,6 +178,8 @@ export type Notice =
   | { readonly is: 'replaced'; readonly by: Person | null; readonly wasLate: boolean }
   /** This browser's copy continues under this link. `edits` of the old copy were not yet part of the list. */
   | { readonly is: 'new-link'; readonly edits: number }
+  /** `Replacement.oldChanges` waits for an answer. `by`: the other people who made them, with null for an unknown person. */
+  | { readonly is: 'old-changes'; readonly by: readonly (Person | null)[] }
   /**
    * The node has stopped. `lend`: peers are connected, so `{ do: 'fresh-copy' }` works. `mends`: a reload continues from the stored data.
    */
@@ -382,13 +384,30 @@ export interface Replacement {
   /** Why the link cannot be replaced now. `noServer`: the keeper is not connected. */
   readonly obstacle: 'guest' | 'noMajority' | 'noServer' | null
   readonly isUnderWay: boolean
-  /** Why the last action failed. `not-stored`: the new list could not be stored. The others are about a pasted link. */
+  /** Why the last action failed. `not-stored`: a write to storage failed. The others are about a pasted link. */
   readonly problem: 'not-stored' | 'not-a-link' | 'half-a-link' | 'old-link' | null
   /** The user has just made this link in this tab, and has yet to pass it on. */
   readonly isNew: boolean
+  readonly oldChanges: OldChanges | null
+}
+
+/** What other people changed in this browser's copies from earlier links. The list gets it only if the user agrees. */
+export interface OldChanges {
+  readonly copies: readonly string[]
+  readonly changes: readonly OldChange[]
+}
+
+/** What happened to one item, or to the list as a whole. */
+export interface OldChange {
+  /** The item's text or the list's name, and the one that it would replace. */
+  readonly text: string
+  readonly was: string | null
+  /** `by` is null if unknown. `cleared` is about the suggestions, and is always the only event. */
+  readonly events: readonly { readonly did: ActivityEntry['did'] | 'restored' | 'cleared'; readonly by: Person | null }[]
 }
 
 export type ReplacementAction =
+  | { readonly do: 'answer-old-changes'; readonly copies: OldChanges['copies']; readonly add: boolean }
   /** `replace-link` is sent after the user has confirmed. `own-link` continues a replaced list's copy as a separate list. Both navigate. */
   | { readonly do: 'replace-link' | 'own-link' }
   /** Navigates from a replaced list to the pasted text `link`, or sets `problem`. */

@@ -374,7 +374,9 @@ export const de: Texts = {
     action: 'Link ersetzen',
     question: 'Den Link ersetzen?',
     effect:
-      'Die Liste läuft mit ihren Einträgen und ihrem Verlauf unter einem neuen Link weiter. Der alte Link funktioniert dann nicht mehr. Alle, die bleiben sollen, brauchen den neuen von dir.',
+      'Die Liste läuft mit ihren Einträgen und ihrem Verlauf unter einem neuen Link weiter. Der alte Link öffnet sie nicht. Schicke den neuen gleich allen, die bleiben sollen.',
+    oldPages:
+      'Seiten mit dem alten Link werden schreibgeschützt, sobald der Server oder ein anderes Gerät sie informiert. Bis dahin können alle mit dem alten Link lesen, was dort geschrieben wird. Solche Änderungen kommen nur in die neue Liste, wenn jemand mit dem neuen Link sie gemacht hat oder übernimmt.',
     limit: 'Was andere schon gesehen haben, behalten sie, auch die Kopie auf ihrem Gerät.',
     keeper: 'Der Server löscht die alte Liste und speichert die neue.',
     working: 'Der Link wird ersetzt…',
@@ -397,8 +399,19 @@ export const de: Texts = {
     ownHelp: 'Oder behalte deine Kopie: Speichere sie als Datei oder führe sie als eigene Liste weiter.',
     moved: 'Diese Liste hat einen neuen Link',
     carried: (edits) => `Aus deiner alten Kopie übernommen: ${changes(edits)}.`,
-    oldIsDead: 'Der alte Link funktioniert nicht mehr.',
+    oldIsDead: 'Der alte Link öffnet sie nicht mehr.',
     mark: 'Link ersetzt',
+  },
+
+  oldChanges: {
+    title: 'Änderungen unter dem alten Link',
+    by: (names) => `Sie stammen von ${names} und fehlen in dieser Liste.`,
+    question: 'Diese Änderungen übernehmen?',
+    help: 'Andere haben das unter dem alten Link geändert, vielleicht erst, nachdem er ersetzt wurde. Auch wenn du es weglässt: Wer den neuen Link bekommt, bringt die eigenen Änderungen mit.',
+    cleared: (name) => `Vorschläge gelöscht von ${name}`,
+    add: 'Übernehmen',
+    leaveOut: 'Weglassen',
+    failed: 'Deine Antwort ließ sich in diesem Browser nicht speichern. Versuche es noch einmal.',
   },
 
   goingOn: {

@@ -400,7 +400,9 @@ export const en = {
     action: 'Replace link',
     question: 'Replace the link?',
     effect:
-      'The list continues under a new link, with its items and history. The old link stops working, so everybody who should stay needs the new one from you.',
+      'The list continues under a new link, with its items and history. The old link cannot open it, so send the new one at once to everybody who should stay.',
+    oldPages:
+      'Pages with the old link become read-only when the server or another device tells them. Until then, anybody with the old link may read what is written there. Such changes reach the new list only if somebody with the new link made or accepts them.',
     limit: 'People keep what they have already seen, including the copy on their device.',
     keeper: 'The server deletes the old list and keeps the new one.',
     working: 'Replacing the link…',
@@ -422,8 +424,20 @@ export const en = {
     ownHelp: 'Or keep your copy: save it as a file, or continue it as a separate list.',
     moved: 'This list has a new link',
     carried: (edits: number) => `${plural(edits, 'change')} from your old copy ${edits === 1 ? 'was' : 'were'} carried over.`,
-    oldIsDead: 'The old link no longer works.',
+    oldIsDead: 'The old link no longer opens it.',
     mark: 'link replaced',
+  },
+
+  /** The question about other people's changes under a replaced link. */
+  oldChanges: {
+    title: 'Changes under the old link',
+    by: (names: string) => `Made by ${names}, and not in this list.`,
+    question: 'Add these changes?',
+    help: 'Other people made these changes under the old link, possibly after it was replaced. If you leave them out, people who get the new link still bring their own.',
+    cleared: (name: string) => `Suggestions cleared by ${name}`,
+    add: 'Add them',
+    leaveOut: 'Leave them out',
+    failed: 'Your answer could not be stored in this browser. Try again.',
   },
 
   goingOn: {

@@ -371,7 +371,9 @@ export const es: Texts = {
     action: 'Reemplazar el enlace',
     question: '¿Reemplazar el enlace?',
     effect:
-      'La lista continúa con un enlace nuevo, con sus elementos y su historial. El enlace anterior deja de funcionar, así que envía el nuevo a quienes deban seguir.',
+      'La lista continúa con un enlace nuevo, con sus elementos y su historial. El enlace anterior no la abre, así que envía el nuevo cuanto antes a quienes deban seguir.',
+    oldPages:
+      'Las páginas con el enlace anterior pasan a solo lectura cuando el servidor u otro dispositivo las avisa. Hasta entonces, quien tenga ese enlace puede leer lo que se escriba allí. Esos cambios solo llegan a la lista nueva si alguien con el enlace nuevo los hizo o los acepta.',
     limit: 'Los demás conservan lo que ya han visto, incluida la copia de su dispositivo.',
     keeper: 'El servidor borra la lista anterior y guarda la nueva.',
     working: 'Reemplazando el enlace…',
@@ -394,8 +396,19 @@ export const es: Texts = {
     ownHelp: 'O conserva tu copia: guárdala como archivo o continúala como una lista aparte.',
     moved: 'Esta lista tiene un enlace nuevo',
     carried: (edits) => `Se ha traído de tu copia anterior: ${changes(edits)}.`,
-    oldIsDead: 'El enlace anterior ya no funciona.',
+    oldIsDead: 'El enlace anterior ya no la abre.',
     mark: 'enlace reemplazado',
+  },
+
+  oldChanges: {
+    title: 'Cambios con el enlace anterior',
+    by: (names) => `Son de ${names} y no están en esta lista.`,
+    question: '¿Añadir estos cambios?',
+    help: 'Otras personas hicieron estos cambios con el enlace anterior, quizá después de que se reemplazara. Aunque los descartes, quienes reciban el enlace nuevo traerán los suyos.',
+    cleared: (name) => `Sugerencias borradas por ${name}`,
+    add: 'Añadirlos',
+    leaveOut: 'Descartarlos',
+    failed: 'No se pudo guardar tu respuesta en este navegador. Vuelve a intentarlo.',
   },
 
   goingOn: {

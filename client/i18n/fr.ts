@@ -373,7 +373,9 @@ export const fr: Texts = {
     action: 'Remplacer le lien',
     question: 'Remplacer le lien ?',
     effect:
-      'La liste continue sous un nouveau lien, avec ses éléments et son historique. L’ancien lien ne fonctionnera plus : envoyez le nouveau à tous ceux qui doivent rester.',
+      'La liste continue sous un nouveau lien, avec ses éléments et son historique. L’ancien lien ne l’ouvre pas. Envoyez tout de suite le nouveau à tous ceux qui doivent rester.',
+    oldPages:
+      'Les pages qui ont l’ancien lien passent en lecture seule dès que le serveur ou un autre appareil les prévient. D’ici là, quiconque a l’ancien lien peut lire ce qui s’y écrit. Ces modifications n’entrent dans la nouvelle liste que si une personne ayant le nouveau lien les a faites ou les accepte.',
     limit: 'Chacun garde ce qu’il a déjà vu, y compris la copie sur son appareil.',
     keeper: 'Le serveur supprime l’ancienne liste et garde la nouvelle.',
     working: 'Remplacement du lien…',
@@ -396,8 +398,19 @@ export const fr: Texts = {
     ownHelp: 'Ou gardez votre copie : enregistrez-la dans un fichier, ou continuez-la comme liste séparée.',
     moved: 'Cette liste a un nouveau lien',
     carried: (edits) => `Repris de votre ancienne copie : ${changes(edits)}.`,
-    oldIsDead: 'L’ancien lien ne fonctionne plus.',
+    oldIsDead: 'L’ancien lien ne l’ouvre plus.',
     mark: 'lien remplacé',
+  },
+
+  oldChanges: {
+    title: 'Modifications sous l’ancien lien',
+    by: (names) => `Faites par ${names}, et absentes de cette liste.`,
+    question: 'Ajouter ces modifications ?',
+    help: 'D’autres personnes ont fait ces modifications sous l’ancien lien, peut-être après son remplacement. Même si vous les écartez, celles qui reçoivent le nouveau lien apporteront les leurs.',
+    cleared: (name) => `Suggestions effacées par ${name}`,
+    add: 'Les ajouter',
+    leaveOut: 'Les écarter',
+    failed: 'Votre réponse n’a pas pu être enregistrée dans ce navigateur. Réessayez.',
   },
 
   goingOn: {

@@ -17,6 +17,7 @@ const CLUSTER_ACTIONS = [
   'seen-back',
   'replace-link',
   'own-link',
+  'answer-old-changes',
   'open-new-link',
 ] as const
 type ClusterAction = Extract<Action, { do: (typeof CLUSTER_ACTIONS)[number] }>
@@ -88,6 +89,7 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
       return void list.open.onServer.request(action.on)
     case 'replace-link':
     case 'own-link':
+    case 'answer-old-changes':
     case 'open-new-link':
       return list.replacement.action(action)
     case 'end-lab':

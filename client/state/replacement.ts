@@ -1,11 +1,13 @@
 /** The page's view of replacing a list's link: what prevents it, the notices, and when to go to the new link. */
+import type { ConsentRequest } from '../../shared/list-client/held-copies.ts'
 import type { NewLink } from '../../shared/list-client/link-replacement.ts'
 import { connectedTabsOf } from '../../shared/list-client/queries.ts'
+import { personOf } from '../../shared/replica/session-name.ts'
 import type { KnownMember } from '../../shared/supervisor/ports.ts'
 import { readLink } from '../../shared/wire/share-link-parser.ts'
 import { read, write } from '../storage/web-storage.ts'
 import type { OpenList } from '../tab/open-list.ts'
-import type { Notice, Replacement, ReplacementAction, ServerCopy, View } from '../view.ts'
+import type { Notice, OldChanges, Person, Replacement, ReplacementAction, ServerCopy, View } from '../view.ts'
 import { inheritSettings, type ListAddress } from './inherit-settings.ts'
 import type { People } from './people.ts'
 
@@ -32,6 +34,7 @@ export class ReplacementState {
   /** How many entries of `link.inherited` were handled. */
   #inherited = 0
   #carried: number | null
+  readonly #described = new WeakMap<ConsentRequest, OldChanges>()
 
   constructor(open: OpenList, people: People, changed: () => void) {
     this.#open = open
@@ -93,9 +96,18 @@ export class ReplacementState {
     if (!isReplaced && view.list.at !== 'here') return view
     const { link, replica } = this.#open.client
     const isUnderWay = this.#isCopying || link.state.is === 'replacing'
-    const replacement = { isReplaced, obstacle: this.#obstacle(view.onServer), isUnderWay, problem: this.#problem, isNew: this.#isNew }
+    const oldChanges = isReplaced ? null : this.#oldChanges()
+    const replacement = {
+      isReplaced,
+      obstacle: this.#obstacle(view.onServer),
+      isUnderWay,
+      problem: this.#problem,
+      isNew: this.#isNew,
+      oldChanges,
+    }
     if (!isReplaced) {
-      const notices: readonly Notice[] = this.#carried === null ? [] : [{ is: 'new-link', edits: this.#carried }]
+      const notices: Notice[] = this.#carried === null ? [] : [{ is: 'new-link', edits: this.#carried }]
+      if (oldChanges !== null) notices.push({ is: 'old-changes', by: authorsOf(oldChanges, view.me) })
       return { ...view, replacement, notices: [...view.notices, ...notices] }
     }
     const by = replica.finalSession === null ? null : this.#people.ofSession(replica.finalSession)
@@ -110,9 +122,19 @@ export class ReplacementState {
   action(action: ReplacementAction): void {
     this.#problem = null
     if (action.do === 'open-new-link') return this.#openNewLink(action.link)
+    if (action.do === 'answer-old-changes')
+      return void this.#open.client.heldCopies.answer(action.copies, action.add).catch(() => this.#report({ ok: false, error: 'storage' }))
     if (action.do === 'own-link') return void this.#continueAlone()
     write('sessionStorage', ASKED + this.#open.room, 'yes')
     void this.#open.client.link.replace().then((result) => this.#report(result))
+  }
+
+  #oldChanges(): OldChanges | null {
+    const { request } = this.#open.client.heldCopies
+    if (request === null) return null
+    const described = this.#described.get(request) ?? describe(request, this.#people)
+    this.#described.set(request, described)
+    return described
   }
 
   get #hasAsked(): boolean {
@@ -154,4 +176,16 @@ export class ReplacementState {
     if (!result.ok && result.error !== 'lost') this.#problem = 'not-stored'
     this.#changed()
   }
+}
+
+function describe({ copies, changes, people: former }: ConsentRequest, people: People): OldChanges {
+  const known = new Map(former.map((one) => [personOf(one.id), people.person(one)]))
+  const find = (by: string | null): Person | null => (by === null ? null : (known.get(by) ?? people.ofSession(by)))
+  return { copies, changes: changes.map((one) => ({ ...one, events: one.events.map(({ did, by }) => ({ did, by: find(by) })) })) }
+}
+
+function authorsOf({ changes }: OldChanges, me: Person): readonly (Person | null)[] {
+  const authors = new Map(changes.flatMap(({ events }) => events.map(({ by }) => [by?.id, by] as const)))
+  authors.delete(me.id)
+  return [...authors.values()]
 }

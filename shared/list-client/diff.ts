@@ -76,6 +76,7 @@ class Comparison {
       now: now.agreed,
       oldLevel: old.level,
       isOnlyIn: (side, id) => (side === 'old' ? this.#hasSeen(now, id, old) : this.#hasSeen(old, id, now)) === 'no',
+      isWithheld: (id) => old.isWithheld?.(id) === true,
       isOldNewer: (there, here) => this.#pickWinner(there, here) === 'old',
     }
     this.#mergesOrder = needsMergedOrder(this.#diverged)
@@ -91,7 +92,8 @@ class Comparison {
       if (there !== null) this.#compareItems(slot, there)
       else this.#compareWithNone(slot)
     }
-    for (let slot = now.first; slot !== null; slot = slot.next) {
+    // An evicted deletion has no author, so it is withheld if anything is.
+    for (let slot = this.#old.isWithheld ? null : now.first; slot !== null; slot = slot.next) {
       if (!slot.deleted && old.find(slot.item.id) === null) this.#compareWithForgotten(slot)
     }
     const commands = [...this.#restored, ...this.#commands, ...this.#deleted]
@@ -299,6 +301,7 @@ class Comparison {
   }
 
   #set(what: keyof Setters, old: Slot, now: Pick<Slot, 'setBy'>): void {
+    if (this.#diverged.isWithheld(changedBy(old, what))) return
     if (what === 'done' && !old.item.heading && this.#setWithHolder(old)) return
     const isLast = what === 'presence' && old.deleted
     ;(isLast ? this.#deleted : this.#commands).push(this.#named(what, old, now))
@@ -365,6 +368,7 @@ class Comparison {
   /** Compares the command that last changed a value in the old state (`there`) with that in the new one (`here`). */
   #pickWinner(there: CommandId, here: CommandId | null): Winner {
     if (there === here) return 'new'
+    if (this.#diverged.isWithheld(there)) return 'new'
     const isSeenHere = this.#hasSeen(this.#now, there, this.#old)
     const isSeenThere = here === null ? 'yes' : this.#hasSeen(this.#old, here, this.#now)
     if (isSeenHere === 'no' && isSeenThere === 'yes') return 'old'
@@ -396,7 +400,7 @@ function everDeleted({ tombstones, order }: List): readonly Slot[] {
 }
 
 /** The nearest item above that the other list has and has not deleted. */
-function aboveIn(slot: Slot, other: List): ItemId | null {
+export function aboveIn(slot: Slot, other: List): ItemId | null {
   let above = slot.previous
   while (above !== null && other.order.find(above.item.id)?.deleted !== false) above = above.previous
   return above?.item.id ?? null
@@ -442,6 +446,8 @@ export interface State {
   resultOf(session: string, seq: number): CommandResult | null
   /** The log time by which the last command of this session was applied. */
   usedAt(session: string): number
+  /** Present in a state of which only some commands may be merged. The others count as seen, and never win. */
+  isWithheld?(id: CommandId): boolean
 }
 
 /** Whether a state has seen a command. */
@@ -449,6 +455,7 @@ export type HasSeen = 'yes' | 'no' | 'unsure'
 
 /** Whether `by` has seen the command `id` that the state `of` refers to. Everything applied before log time `shared` is in both states. */
 function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
+  if (of.isWithheld?.(id) === true) return 'yes'
   const [session, seq] = sessionOf(id) ?? [id, 0]
   // If it was refused, the two states have different values from the same command.
   if (by.lastSeq(session) >= seq) return by.resultOf(session, seq)?.ok === false ? 'unsure' : 'yes'

@@ -7,6 +7,7 @@ import { personOf } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
 import { asRecorded, conflictsIn, forgetConflict } from './conflicts.ts'
+import { HeldCopies } from './held-copies.ts'
 import { LinkReplacement, type LinkOptions } from './link-replacement.ts'
 import { withReplacements } from './link-strategy.ts'
 import { ReplacedLink } from './replaced-link.ts'
@@ -24,6 +25,7 @@ export type ListClientEvents = ListWatch & Pick<ClusterClientEvents, 'handleClus
 
 export class ListClient extends ClusterClient<CommandResult, ListReplica> implements ListClientApi {
   readonly link: LinkReplacement
+  readonly heldCopies: HeldCopies
   /** The nodes whose logs this tab has merged into the list. */
   readonly mergedNodes: ReadonlySet<NodeId>
   readonly #replaced: ReplacedLink
@@ -49,6 +51,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
       stored: (records) => this.#updateStored(records),
     })
     this.link = new LinkReplacement(options, link, this, replaced, changed)
+    this.heldCopies = new HeldCopies(options, this, changed)
     this.mergedNodes = merged
     this.#replaced = replaced
     this.#options = options
@@ -80,6 +83,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
   override leave(): void {
     super.leave()
     this.link.close()
+    this.heldCopies.close()
     this.#replaced.client = null
   }
 
@@ -127,6 +131,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
 
   #updateStored(records: readonly NodeRecord[]): void {
     this.link.handleRecords(records)
+    if (this.#replaced.client !== null) this.heldCopies.handleRecords(records)
     const conflicts = conflictsIn(records)
     if (idsOf(conflicts) !== idsOf([...this.#stored.keys()])) {
       this.#stored = new Map(conflicts.map((one) => [one, asRecorded(one)]))

@@ -17,6 +17,8 @@ export interface Diverged {
   readonly oldLevel: number
   /** True if the other state is known not to have seen this command of `side`. */
   readonly isOnlyIn: (side: StateName, id: CommandId) => boolean
+  /** True if this command of the old state must not take effect. */
+  readonly isWithheld: (id: CommandId) => boolean
   /** True if the old state's setter wins over the new state's. */
   readonly isOldNewer: (there: CommandId, here: CommandId | null) => boolean
 }
@@ -34,7 +36,8 @@ export function diffOrders(states: Diverged, commands: readonly IdentifiedComman
   const adoptsSort = oldSort !== null && states.isOldNewer(oldSort, newSort)
   const isSortedNow = newSort !== null && states.isOnlyIn('now', newSort)
   const restructuredBy = isRestructured(states, 'old') && !isRestructured(states, 'now') ? 'old' : 'now'
-  const base = adoptsSort ? 'old' : isSortedNow ? 'now' : restructuredBy
+  const isSortWithheld = oldSort !== null && states.isWithheld(oldSort)
+  const base = adoptsSort ? 'old' : isSortedNow || isSortWithheld ? 'now' : restructuredBy
   const added = new Set(commands.flatMap(({ id, command }) => (command.type === 'add' ? id : [])))
   const ids = mergeOrders(old, now, { headings: headingsAfter(now, commands), added, ...movesOf(states), base, restructuredBy })
   const before = idsOf(now)

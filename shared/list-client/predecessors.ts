@@ -1,23 +1,30 @@
 /**
  * Moves what this browser has stored under a list's earlier links into the list. Old logs are reconciled like those of a restored backup
  * (G10), and pending commands keep their sessions and numbers, so each edit takes effect once. Every step is safe to repeat after a crash.
+ * Only the user's own edits are merged at once. Those of other people wait in `HeldCopies`.
  */
 import type { Host } from '../host/host.ts'
 import type { NodeId } from '../host/ports.ts'
+import { END, itemsOf, type ItemId } from '../list/commands.ts'
+import { personOf } from '../replica/session-name.ts'
 import { HeldLocks, nodeLock, sessionLock } from '../supervisor/held-locks.ts'
 import { nodesInState, stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { ListRecord, NodeRecord } from '../supervisor/ports.ts'
+import type { ListRecord, NodeRecord, OutboxSession } from '../supervisor/ports.ts'
 import { readJournal } from '../supervisor/stored-log.ts'
+import { packCommand } from '../wire/commands.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
+import { isHeld, type HeldCopies } from './held-copies.ts'
 import { factIn, isLinkRecord, putFact } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { copyIfIncomplete } from './own-copy.ts'
+import { authorOf } from './own-edits.ts'
 import { copySession } from './successor.ts'
 
 export interface MergingClient {
   readonly host: Host
   readonly currentReplica: ListReplica
+  readonly heldCopies: HeldCopies
   /** The nodes whose logs this tab has merged into the list. */
   readonly mergedNodes: ReadonlySet<NodeId>
   /** Looks for logs to merge now. */
@@ -54,6 +61,7 @@ export class PredecessorMerger {
       const found = predecessors.find(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
       if (found !== undefined && list.secret !== secret && !(await this.#mergeList(list, found[0], createSecret))) isComplete = false
     }
+    this.#client.heldCopies.handleRecords(await this.#options.registry.nodes(this.#options.room))
     return isComplete
   }
 
@@ -83,10 +91,11 @@ export class PredecessorMerger {
       }
     }
     let hasAllNodes = true
-    for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record))) hasAllNodes = false
+    for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record, list))) hasAllNodes = false
+    const isAsking = (await registry.nodes(room)).some(isHeld)
     // Pending commands may build on edits that only an old log has.
     const isMerged = await this.#areLogsMerged()
-    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old))) return false
+    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old, isAsking))) return false
     if (!(await registry.nodes(old)).every(isLinkRecord)) return false
     await registry.forgetList(old)
     await redirect()
@@ -95,14 +104,17 @@ export class PredecessorMerger {
   }
 
   /** Returns false if another tab runs the node. */
-  async #moveNode({ node, room: old }: NodeRecord): Promise<boolean> {
+  async #moveNode({ node, room: old }: NodeRecord, { members = [] }: ListRecord): Promise<boolean> {
     const { registry, room } = this.#options
     if (!(await this.#held.take(nodeLock(node), 0))) return false
     try {
       const record = (await registry.nodes(old)).find((one) => one.node === node)
       if (record === undefined) return true
       const hasLog = !['conflicts', 'retired'].includes(stateOf(record))
-      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false, isFormer: true }) })
+      const people = new Map(members.map(({ person }) => [person.id, person]))
+      if (hasLog && record.merges === undefined) await this.#client.heldCopies.hold(node, [...people.values()])
+      const { merges = 'own' } = record
+      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false, isFormer: true, merges }) })
       return true
     } finally {
       this.#held.release(nodeLock(node))
@@ -120,13 +132,18 @@ export class PredecessorMerger {
     return true
   }
 
-  /** Returns false if another tab still has one of the sessions. The locks stay with this tab, which completes the commands (C5). */
-  async #moveSessions(old: string): Promise<boolean> {
+  /**
+   * Returns false if another tab still has one of the sessions, or if a command changes an item that the user may yet accept. The locks stay
+   * with this tab, which completes the commands (C5).
+   */
+  async #moveSessions(old: string, isAsking: boolean): Promise<boolean> {
     const { outbox, room, clock } = this.#options
     for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session))))
       if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false
     // Read again, because the closing page may have kept writing until this tab got the lock.
-    for (const stored of await outbox.sessions(old)) {
+    const sessions = (await outbox.sessions(old)).map((stored) => withKnownAnchors(stored, this.#client.currentReplica))
+    if (isAsking && sessions.some((stored) => needsWithheldItem(stored, this.#client.currentReplica))) return false
+    for (const stored of sessions) {
       if (!this.#held.has(sessionLock(stored.session))) return false
       await copySession(outbox, room, stored)
       await outbox.drop(old, stored.session)
@@ -139,4 +156,27 @@ export class PredecessorMerger {
     }
     return true
   }
+}
+
+/** True for an item that the list lacks, and that no pending command of this session's user can add. */
+function isWithheld(item: ItemId | null | undefined, session: string, list: ListReplica): boolean {
+  return typeof item === 'string' && item !== END && authorOf(item) !== personOf(session) && list.agreed.order.find(item) === null
+}
+
+function needsWithheldItem({ session, commands }: OutboxSession, list: ListReplica): boolean {
+  const pending = commands.flatMap(({ seq, command }) => (seq > list.lastSeq(session) ? (list.readOwn(command) ?? []) : []))
+  return pending.flatMap(itemsOf).some((item) => isWithheld(item, session, list))
+}
+
+/** An item that was added below a withheld one goes to the end instead of being refused. */
+function withKnownAnchors(stored: OutboxSession, list: ListReplica): OutboxSession {
+  const isMissing = (item: ItemId | null | undefined): boolean => isWithheld(item, stored.session, list)
+  const commands = stored.commands.map((one) => {
+    const command = list.readOwn(one.command)
+    if (command?.type !== 'add' || !itemsOf(command).some(isMissing)) return one
+    const { section, ...withoutSection } = command
+    const after = isMissing(command.after) ? END : command.after
+    return { ...one, command: packCommand({ ...(isMissing(section) ? withoutSection : command), after }) }
+  })
+  return { ...stored, commands }
 }

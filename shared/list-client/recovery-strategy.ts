@@ -6,6 +6,7 @@ import { commonLevel } from '../host/applier.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
+import { findRecord } from '../recovery/node-records.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { SupervisorEvents } from '../supervisor/options.ts'
@@ -16,6 +17,7 @@ import { packCommand } from '../wire/commands.ts'
 import { commandLabel } from './command-labels.ts'
 import { storeConflicts } from './conflicts.ts'
 import { ListReplica, SKIP, type AppliedCommand, type AppliedUnion } from './list-replica.ts'
+import { OwnEdits } from './own-edits.ts'
 import { unionOf } from './union-plan.ts'
 import { diffLists } from './diff.ts'
 
@@ -78,13 +80,15 @@ async function unionSessions(
   const { clock, registry, room } = options
   const { replica, proposals, host } = supervisor
   const person = await registry.person()
+  const isOwnOnly = replica.link.predecessors !== undefined && (await findRecord(registry, room, node))?.merges === 'own'
+  const copy = isOwnOnly ? new OwnEdits(old, replica, person.id).state() : old
   const {
     commands,
     waitsForLevel,
     retakes,
     unrecorded: conflicts,
     conflicting,
-  } = unionOf(old, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
+  } = unionOf(copy, replica, 0, isSecondHand, person.id, reachableLevel(supervisor))
   if (waitsForLevel) {
     reportWait(node)
     return null

@@ -1,20 +1,23 @@
 /** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
 import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL, SECTION_LEVEL } from '../limits.ts'
-import { levelOf, sessionOf } from '../list/commands.ts'
+import { commandId, levelOf, sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
+import { hashOf } from '../list/conditions.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
+import type { LinkHistory } from '../list/replacement.ts'
 import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand, UnionPart } from '../list/union.ts'
-import { isSessionOf } from '../replica/session-name.ts'
+import { isSessionOf, ownerFor, personOf, sessionName } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts, recordOf } from './conflict-plan.ts'
 import { lostTakes } from './conflicts.ts'
 import { diffLists, type State } from './diff.ts'
 
-interface CopiedState extends State {
+export interface CopiedState extends State {
   readonly table: SessionTable
   readonly conflicts: Conflicts
+  readonly link?: LinkHistory
 }
 
 export interface UnionPlan {
@@ -53,8 +56,9 @@ export function unionOf(
   level = now.level,
 ): UnionPlan {
   const { commands: untimed, order, conflicts, causes } = diffLists(old, now, shared)
-  const commands =
+  const timed =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
+  const { commands, sessions: reissued } = now.link?.predecessors === undefined ? { commands: timed, sessions: [] } : reissue(timed, now)
 
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
   const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
@@ -74,7 +78,7 @@ export function unionOf(
   const newerSessions = sessions.filter(([session, last]) => last > now.lastSeq(session) && !now.isExpired(session))
   const isLeft = ([session]: SessionRow): boolean => leavesConflicts || (person !== undefined && !isSessionOf(person, session))
   const rows = newerSessions.map((row) => (isLeft(row) ? withRefusals(row, conflicting, now) : row)).flatMap(slices)
-  const contents = [...rows, ...commands, ...orderSlices(order), ...changes.open, ...changes.closed]
+  const contents = [...rows, ...reissued, ...commands, ...orderSlices(order), ...changes.open, ...changes.closed]
   // Log time must catch up with the old copy's, because sessions created at that time may still have commands in flight.
   const isBehind = now.time < Math.floor(old.time)
   if (contents.length === 0 && !isBehind) return { ...plan, commands: [] }
@@ -96,7 +100,8 @@ export function packUnion(contents: readonly Content[], time: number, forgottenA
 }
 
 /** Precedes an edit with the old copy's earlier edits of the item, so that the item's history gets their texts too. */
-function withEarlierTexts({ id, command }: IdentifiedCommand, { agreed }: CopiedState, now: CopiedState): readonly IdentifiedCommand[] {
+function withEarlierTexts({ id, command }: IdentifiedCommand, old: CopiedState, now: CopiedState): readonly IdentifiedCommand[] {
+  const { agreed } = old
   const edits = command.type === 'edit' ? (agreed.past?.of(command.id) ?? []).filter(({ was }) => was !== null) : []
   if (command.type !== 'edit' || command.back === undefined || edits.at(-1)?.by !== id) return [{ id, command }]
   const { id: item, revision, back } = command
@@ -105,10 +110,33 @@ function withEarlierTexts({ id, command }: IdentifiedCommand, { agreed }: Copied
   for (const [at, { by }] of edits.slice(0, -1).entries()) {
     const [session, seq] = sessionOf(by)!
     if (now.lastSeq(session) >= seq || now.isExpired(session)) continue
+    if (old.isWithheld?.(by) === true) continue
     earlier.push({ id: by, command: { type: 'edit', id: item, revision, text: edits[at + 1]!.was!, back: { from, to: by } } })
     from = by
   }
   return [...earlier, { id, command: { ...command, back: { from, to: back.to } } }]
+}
+
+/**
+ * Under a new link, a person's edits may be merged before the item that they changed (G25). The list then counts them as seen and would
+ * skip them, so they follow the item under new ids, in a new session of their author.
+ */
+function reissue(
+  all: readonly IdentifiedCommand[],
+  now: CopiedState,
+): { readonly commands: readonly IdentifiedCommand[]; readonly sessions: readonly SessionRow[] } {
+  const added = new Set(all.flatMap(({ id, command }) => (command.type === 'add' ? id : [])))
+  const unique = hashOf([...added].join()).toString(36)
+  const counts = new Map<string, number>()
+  const commands = all.map(({ id, command }) => {
+    const [original, seq] = sessionOf(id) ?? [id, Infinity]
+    if (!('id' in command) || !added.has(command.id) || now.lastSeq(original) < seq) return { id, command }
+    const session = sessionName(now.time, ownerFor(personOf(original), unique))
+    const next = (counts.get(session) ?? 0) + 1
+    counts.set(session, next)
+    return { id: commandId(session, next), command }
+  })
+  return { commands, sessions: [...counts].map(([session, last]) => [session, last, last, now.time, []]) }
 }
 
 /** Adds the command's timestamp, if the old copy's history has it. */

@@ -76,6 +76,10 @@ export interface NodeRecord {
   readonly isCopied?: boolean | undefined
   /** The node ran under an earlier link of the list. Its log is merged, but never starts a cluster, which would count as replaced. */
   readonly isFormer?: true
+  /** For a node of an earlier link: whether only the user's `own` edits are merged, or the user has accepted `all`. */
+  readonly merges?: 'own' | 'all'
+  /** The journal waits for the user to accept or decline other people's edits. These are the people that its list had. */
+  readonly heldFor?: readonly Person[]
   /** The node's cluster. Absent in records of older builds, where only the journal has it. */
   readonly cluster?: ClusterId | undefined
   /** How many clusters of this list this browser was in before. */

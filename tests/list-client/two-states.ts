@@ -121,7 +121,11 @@ export interface ModelStep {
   readonly other: number
 }
 
-export function perform(copy: Copy, { who, what, item, other }: ModelStep, sessions: readonly string[]): void {
+export function perform(
+  copy: Pick<Copy, 'agreed' | 'do' | 'undo'>,
+  { who, what, item, other }: ModelStep,
+  sessions: readonly string[],
+): void {
   const session = sessions[who % sessions.length]!
   const slots: ItemId[] = []
   for (let slot = copy.agreed.order.first; slot !== null; slot = slot.next) slots.push(slot.item.id)

@@ -8,6 +8,7 @@
   import Lazy from '../components/Lazy.svelte'
   import type { SheetsProps } from '../components/lazy-parts.ts'
   import { copyAll } from '../components/menus.ts'
+  import OldChangesSheet from './OldChangesSheet.svelte'
   import ReplacedSheet from './ReplacedSheet.svelte'
   import ReplaceLinkSheet from './ReplaceLinkSheet.svelte'
   import SaveSheet from './SaveSheet.svelte'
@@ -36,6 +37,8 @@
     if (controls.sheet === 'go-on' && !view.goingOn?.offer) controls.sheet = null
     // Another user was first, which the notice says.
     if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) controls.sheet = null
+    // The answer is stored, by this tab or another.
+    if (controls.sheet === 'old-changes' && !view.replacement?.oldChanges) controls.sheet = null
     // The item's history is no longer available.
     if (controls.sheet === 'history' && view.history(controls.openHistory?.of ?? '') === null) controls.sheet = null
   })
@@ -66,6 +69,9 @@
     isNew={controls.sheet === 'new-link'}
     {onclose}
   />
+{:else if controls.sheet === 'old-changes' && view.replacement?.oldChanges}
+  {@const { oldChanges, problem } = view.replacement}
+  <OldChangesSheet request={oldChanges} me={view.me} hasFailed={problem === 'not-stored'} {onaction} {onclose} />
 {:else if controls.sheet === 'keys'}
   <KeyboardSheet {onclose} />
 {:else if controls.sheet === 'forget'}

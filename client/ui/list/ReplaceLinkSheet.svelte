@@ -24,6 +24,7 @@
 
 <Sheet title={TEXTS.question} {onclose}>
   <p>{sentences(TEXTS.effect, view.elsewhere.serverCopy === 'present' ? TEXTS.keeper : '')}</p>
+  <p>{TEXTS.oldPages}</p>
   <p>{TEXTS.limit}</p>
   <p class="status" role="status">{status}</p>
   {#if view.replacement?.problem === 'not-stored'}<p class="trouble" role="alert">{TEXTS.failed}</p>{/if}

@@ -39,6 +39,7 @@ export type SheetName =
   | 'share'
   | 'replace-link'
   | 'new-link'
+  | 'old-changes'
   | 'keys'
   | 'forget'
   | 'name'

@@ -26,6 +26,7 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'too-few',
   'newcomer',
   'read-along',
+  'old-changes',
   'back',
   'new-link',
   'no-links',
@@ -113,6 +114,7 @@ export interface NoticeAppearance {
 
 const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   replaced: { tone: 'pending', icon: 'info', acts: ['options'] },
+  'old-changes': { tone: 'pending', icon: 'info', acts: ['look'] },
   'new-link': { tone: 'plain', icon: 'info', acts: ['got-it'] },
   stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },

@@ -2,7 +2,7 @@
 import type { RecoveryNotice, Millis, Notice, Person } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { isKnown } from '../list/offline-status.ts'
-import { listNames, listUsers, nameOf, sentences, GENERAL } from './general.ts'
+import { authorName, listNames, listUsers, nameOf, sentences, GENERAL } from './general.ts'
 import { awayTexts, deviceBackTexts, nameOfDevice, newcomerTexts } from './recovery.ts'
 import { iceProblemText } from './ice-problems.ts'
 import { isolate } from './user-text.ts'
@@ -16,6 +16,7 @@ const TEXTS = textsOf('notices')
 const SIGN_IN = textsOf('signIn')
 const MOVED = textsOf('moved')
 const REPLACE_LINK = textsOf('replaceLink')
+const OLD_CHANGES = textsOf('oldChanges')
 
 const NOTICES: NoticeFormatters = {
   replaced: ({ by, wasLate }) => [
@@ -23,6 +24,10 @@ const NOTICES: NoticeFormatters = {
     sentences(wasLate ? REPLACE_LINK.tooLate : '', REPLACE_LINK.readOnly),
   ],
   'new-link': ({ edits }) => [REPLACE_LINK.moved, edits > 0 ? REPLACE_LINK.carried(edits) : REPLACE_LINK.oldIsDead],
+  'old-changes': ({ by }) => [
+    OLD_CHANGES.title,
+    OLD_CHANGES.by(by.every((one) => one !== null) ? listUsers(by) : listNames(by.map(authorName))),
+  ],
   stopped: ({ lend }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, lend ? TEXTS.othersAreFine : '')],
   'no-room': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
   'too-old': () => TEXTS.tooOld,

@@ -199,13 +199,15 @@ export class LinkBrowsers implements PageOwner {
   }
 
   /** Adapts the page's ports, which hold a single list, to several. */
-  #optionsOf({ options, storage, name }: SimPage, secret: string): SupervisorOptions {
+  #optionsOf({ options, storage, name, machine }: SimPage, secret: string): SupervisorOptions {
     const { registry, outbox, transport } = options
     const setHello = transport.setHello.bind(transport)
     transport.setHello = (hello, canWait) => {
       this.#checkForSecrets(hello, `the HELLO of ${name}`)
       setHello(hello, canWait)
     }
+    const person = registry.person.bind(registry)
+    registry.person = async () => ({ ...(await person()), id: personOn(machine) })
     const putNode = registry.putNode.bind(registry)
     registry.putNode = (record) => {
       const successor = factIn([record], 'new secret')
@@ -233,6 +235,9 @@ function byRoom(outbox: Outbox): Outbox {
     drop: (room, session) => outbox.drop(room, room + session),
   }
 }
+
+/** The id of a machine's user. The simulator's own ids are too short to be recognised in a session name. */
+export const personOn = (machine: number): string => `user-${String(machine).padStart(3, '0')}`
 
 export const clientOf = ({ page }: BrowserTab): ListClient | null => (page?.client instanceof ListClient ? page.client : null)
 

@@ -133,6 +133,7 @@ export class FakeList {
       case 'sign-in':
       case 'replace-link':
       case 'own-link':
+      case 'answer-old-changes':
       case 'open-new-link':
       case 'call-me':
     }

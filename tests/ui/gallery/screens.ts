@@ -6,6 +6,7 @@ import type {
   ListScreen,
   ListSummary,
   Notice,
+  OldChanges,
   Person,
   EditRefusal,
   Screen,
@@ -182,6 +183,23 @@ export const SUMMARIES: readonly ListSummary[] = [
   }),
 ]
 
+const OLD_CHANGES: OldChanges = {
+  copies: ['copy'],
+  changes: [
+    { text: 'Dov’s weekend', was: 'Island weekend', events: [{ did: 'renamed', by: DOV }] },
+    {
+      text: 'Firewood',
+      was: null,
+      events: [
+        { did: 'added', by: BEN },
+        { did: 'finished', by: ANA },
+      ],
+    },
+    { text: 'Tent, the big one', was: null, events: [{ did: 'deleted', by: DOV }] },
+    { text: 'Island weekend', was: null, events: [{ did: 'cleared', by: DOV }] },
+  ],
+}
+
 const notice = (one: Notice) => () => list({ notices: [one] })
 const refused = (why: EditRefusal): ItemStatus => ({ is: 'refused', why, by: why === 'deleted' ? BEN : null })
 
@@ -264,6 +282,11 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   'was-first': () =>
     list({ list: here(items().map((item, at) => (at === 5 ? { ...item, holder: heldBy(DOV, false, { wasFirst: true }) } : item))) }),
   'taken-now': () => list({ toasts: [{ id: 1, is: 'taken', text: 'Tent, the big one' }] }),
+  'old-changes': () =>
+    list({
+      notices: [{ is: 'old-changes', by: [BEN, DOV] }],
+      replacement: { isReplaced: false, obstacle: null, isUnderWay: false, problem: null, isNew: false, oldChanges: OLD_CHANGES },
+    }),
   'no-room': notice({ is: 'no-room', lacks: 'edits' }),
   'too-old': notice({ is: 'too-old' }),
   guest: notice({ is: 'guest', byHttps: 'https://anas-laptop.local:3443/' }),

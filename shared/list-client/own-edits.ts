@@ -1,0 +1,138 @@
+/**
+ * Separates one person's edits in a copy from those of other people that the list lacks (G25). It works on states, because the log may be
+ * compacted: each value names the command that set it, and the history has the values that other people overwrote.
+ */
+import { sessionOf, type CommandId, type ItemId } from '../list/commands.ts'
+import { Conflicts } from '../list/conflicts.ts'
+import { ListHistory, type HistoryEvent } from '../list/history.ts'
+import { List } from '../list/list.ts'
+import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
+import { allSlots } from '../list/sections.ts'
+import { isSessionOf, personOf } from '../replica/session-name.ts'
+import type { CopiedState } from './union-plan.ts'
+
+export const PROPERTIES = ['text', 'done', 'holder', 'place', 'presence'] as const
+
+const SET_BY_EVENT: Readonly<Record<HistoryEvent['did'], keyof Setters>> = {
+  edited: 'text',
+  finished: 'done',
+  reopened: 'done',
+  took: 'holder',
+  returned: 'holder',
+  deleted: 'presence',
+  restored: 'presence',
+}
+
+/** The `personOf` id of a command's author. */
+export const authorOf = (id: CommandId): string => personOf(sessionOf(id)?.[0] ?? id)
+
+export class OwnEdits {
+  readonly old: CopiedState
+  readonly now: CopiedState
+  readonly #person: string
+
+  constructor(old: CopiedState, now: CopiedState, person: string) {
+    this.old = old
+    this.now = now
+    this.#person = person
+  }
+
+  /** True for another person's command, unless the list is known to have it. */
+  readonly isWithheld = (id: CommandId): boolean => !isSessionOf(this.#person, sessionOf(id)?.[0] ?? id) && !this.#isInList(id)
+
+  /** False if the list has every command of other people that the copy has. */
+  get withholdsAny(): boolean {
+    const { sessions, forgottenAt } = this.old.table
+    const mayHaveForgottenSome = (forgottenAt ?? -1) > (this.now.table.forgottenAt ?? -1)
+    return (
+      mayHaveForgottenSome || sessions.some(([session, last]) => last > this.now.lastSeq(session) && !isSessionOf(this.#person, session))
+    )
+  }
+
+  /** The copy without the withheld commands. A union of it leaves them unseen, so that a later union can still add them. */
+  state(): CopiedState {
+    const { old } = this
+    if (!this.withholdsAny) return old
+    const { name, namedBy, nameWentBackBy, sortedBy, sortWentBackBy, clearedBy, order, past } = old.agreed
+    const items = allSlots(order).flatMap((slot) => this.slotOf(slot) ?? [])
+    const tombstones = items.flatMap(({ item, deleted }) => (deleted ? item.id : []))
+    const whole = { name, namedBy, nameWentBackBy, sortedBy, sortWentBackBy, clearedBy }
+    const open = old.conflicts.open.filter(({ authors }) => authors.includes(personOf(this.#person)))
+    return {
+      agreed: List.of({ ...whole, items, tombstones, past: past ?? new ListHistory() }),
+      level: old.level,
+      time: old.time,
+      table: { ...old.table, sessions: old.table.sessions.filter(([session]) => isSessionOf(this.#person, session)) },
+      conflicts: new Conflicts().merged([{ open, closed: [] }])!, // A subset stays within the limits.
+      isWithheld: this.isWithheld,
+      lastSeq: (session) => old.lastSeq(session),
+      isExpired: (session) => old.isExpired(session),
+      resultOf: (session, seq) => old.resultOf(session, seq),
+      usedAt: (session) => old.usedAt(session),
+    }
+  }
+
+  /** An item without the withheld changes, apart from its place, which the comparison ignores. Null if the whole item is withheld. */
+  slotOf(slot: Slot): NewSlot | null {
+    const { id } = slot.item
+    const inList = this.now.agreed.order.find(id)
+    if (inList === null && this.isWithheld(id)) return null
+    const { clearedBy } = this.old.agreed
+    let own: NewSlot = { ...slot, cleared: slot.cleared && (clearedBy === null || !this.isWithheld(clearedBy)) }
+    for (const what of PROPERTIES) {
+      if (what === 'place' || !this.isWithheld(changedBy(slot, what))) continue
+      const source = this.#overwritten(slot, what) ?? inList ?? this.#asAdded(slot, what)
+      if (source === null) return null
+      own = withValue(own, what, source)
+    }
+    return own
+  }
+
+  /** The last value that a withheld command overwrote. Null if the history lacks it, or the list has it. */
+  #overwritten({ item: { id, revision, text }, setBy }: Slot, what: keyof Setters): NewSlot | null {
+    const events = (this.old.agreed.past?.of(id) ?? []).filter(({ did }) => SET_BY_EVENT[did] === what)
+    const at = events.findLastIndex(({ by }) => !this.isWithheld(by))
+    const event = events[at]
+    if (event === undefined || (this.#isInList(event.by) && this.now.agreed.order.find(id) !== null)) return null
+    const { did, by } = event
+    const item = { id, revision, text: events[at + 1]?.was ?? text, done: did === 'finished', ...(did === 'took' && { holder: by }) }
+    return { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
+  }
+
+  /** Null if the first text is needed, and the history may have evicted it. */
+  #asAdded({ item: { id, text, revision } }: Slot, what: keyof Setters): NewSlot | null {
+    const { past } = this.old.agreed
+    const isEvicted = past === null || (past.addedAt(id) !== null && !past.isWhole(id))
+    const first = what !== 'text' || revision === 1 ? text : isEvicted ? null : past.firstText(id)
+    return first === null ? null : newSlot(id, first)
+  }
+
+  #isInList(id: CommandId): boolean {
+    const [session, seq] = sessionOf(id) ?? [id, 0]
+    return this.now.lastSeq(session) >= seq || this.now.agreed.order.find(id) !== null
+  }
+}
+
+function newSlot(id: ItemId, text: string): NewSlot {
+  return {
+    item: { id, text, revision: 1, done: false },
+    deleted: false,
+    setBy: { text: id, done: id, place: id, presence: id, holder: id },
+  }
+}
+
+/** `slot` with one value of `source`, and its setter. */
+function withValue(slot: NewSlot, what: Exclude<keyof Setters, 'place'>, source: NewSlot): NewSlot {
+  const from = (one: keyof Setters): NewSlot => (one === what ? source : slot)
+  const { id, text, revision } = from('text').item
+  const { done, heading } = from('done').item
+  const { holder } = from('holder').item
+  return {
+    item: { id, text, revision, done, ...(heading ? { heading } : holder !== undefined && { holder }) },
+    deleted: from('presence').deleted,
+    lastSection: from('presence').lastSection,
+    cleared: slot.cleared,
+    setBy: { ...slot.setBy, [what]: source.setBy[what] },
+    wentBackBy: { ...slot.wentBackBy, [what]: source.wentBackBy?.[what] },
+  }
+}

@@ -1,0 +1,159 @@
+/** Ben merges his copy from a replaced link, in which Eve and Cleo have edited too. All copies come from snapshots. */
+import { expect, test } from 'vitest'
+import { LIMITS } from '../../shared/limits.ts'
+import { OwnEdits } from '../../shared/list-client/own-edits.ts'
+import { unionOf } from '../../shared/list-client/union-plan.ts'
+import { withheldChanges } from '../../shared/list-client/withheld-changes.ts'
+import { commandId, END, type Command, type CommandResult } from '../../shared/list/commands.ts'
+import { inverse } from '../../shared/list/undo.ts'
+import { sessionName } from '../../shared/replica/session-name.ts'
+import { add, Copy } from '../supervisor/replicas.ts'
+import fc from '../support/fast-check.ts'
+import { modelSteps, perform, SECTION_KINDS, type ModelStep } from './two-states.ts'
+
+const [ANN, BEN, CLEO, EVE] = ['ann-0000', 'ben-0000', 'cleo-000', 'eve-0000']
+const [MILK, EGGS] = [commandId(ANN, 1), commandId(ANN, 2)]
+
+function submit(copy: Copy, person: string, command: Command): CommandResult {
+  return copy.submit(person, copy.replica.lastSeq(person) + 1, command)!
+}
+
+function play(copy: Copy, steps: readonly ModelStep[], people: readonly string[]): void {
+  const undos = new Map<string, Command | null>()
+  const { agreed } = copy.replica
+  const run = (person: string, command: Command): CommandResult => {
+    undos.set(person, inverse(agreed, command, commandId(person, copy.replica.lastSeq(person) + 1)))
+    return submit(copy, person, command)
+  }
+  for (const step of steps) perform({ agreed, do: run, undo: (person) => run(person, undos.get(person) ?? { type: 'skip' }) }, step, people)
+}
+
+function fork(steps: readonly ModelStep[] = []): { old: Copy; now: Copy } {
+  const old = new Copy()
+  for (const text of ['milk', 'eggs']) submit(old, ANN, add(text, END))
+  play(old, steps, [ANN])
+  const now = old.clone()
+  now.replica.reopen([['successor', 'proof']])
+  return { old, now }
+}
+
+/** Compares and merges until nothing is missing, as the reconciler does. Without `person`, everybody's edits are merged. */
+function merge(old: Copy, now: Copy, person?: string): void {
+  const { replica } = old.clone()
+  for (let round = 0; round < 4; round++) {
+    const plan = unionOf(person === undefined ? replica : new OwnEdits(replica, now.replica, person).state(), now.replica, 0)
+    if (plan.commands.length === 0) return
+    now.merge(old, sessionName(now.replica.time, `union-${now.replica.lastApplied}`), plan)
+  }
+  throw new Error('the merge does not end')
+}
+
+function question(old: Copy, now: Copy): readonly string[] {
+  return withheldChanges(old.clone().replica, now.replica, BEN).map(({ text, events }) => {
+    return `${text}: ${events.map(({ did, by }) => `${by?.split('-')[0] ?? 'somebody'} ${did}`).join(', ')}`
+  })
+}
+
+/** The name and the items, without their order. */
+function contentsOf({ replica: { agreed } }: Copy): readonly string[] {
+  const items = agreed.view().items.map(({ id, text, done, heading }) => [id, text, done, heading].join())
+  return [agreed.name, ...items.toSorted()]
+}
+
+test.each<[string, Command]>([
+  ['spam: eve added', add('spam')],
+  ['spam: eve edited', { type: 'edit', id: MILK, revision: 1, text: 'spam' }],
+  ['milk: eve finished', { type: 'check', id: MILK, done: true }],
+  ['milk: eve deleted', { type: 'delete', id: MILK }],
+  ['milk: eve moved', { type: 'move', id: MILK, after: EGGS }],
+  ['milk: eve took', { type: 'take', id: MILK, taken: true, from: null }],
+  ['milk: eve edited', { type: 'convert', id: MILK, heading: true }],
+  ['Spam: eve renamed', { type: 'rename', name: 'Spam' }],
+  ['Camping: eve cleared', { type: 'clear' }],
+])('G25: a change that came through a union is listed as "%s", and takes effect only once accepted', (listed, command) => {
+  const { old, now } = fork()
+  const [ofEve, before] = [old.clone(), now.replica.agreed.view()]
+  submit(ofEve, EVE, command)
+  old.merge(ofEve, `${BEN}-union`)
+  merge(old, now, BEN)
+  expect([now.replica.agreed.view(), now.replica.agreed.clearedBy, question(old, now)]).toEqual([before, null, [listed]])
+  merge(old, now)
+  expect([now.replica.agreed.view(), question(old, now)]).toEqual([old.replica.agreed.view(), []])
+})
+
+test('G25: the user’s item, text and tick arrive although another person overwrote them', () => {
+  const { old, now } = fork()
+  submit(old, BEN, add('door code'))
+  submit(old, BEN, { type: 'edit', id: MILK, revision: 1, text: 'cream' })
+  submit(old, BEN, { type: 'check', id: EGGS, done: true })
+  for (const id of [commandId(BEN, 1), MILK]) submit(old, EVE, { type: 'edit', id, revision: 1, text: 'spam' })
+  submit(old, EVE, { type: 'delete', id: commandId(BEN, 1) })
+  submit(old, EVE, { type: 'check', id: EGGS, done: false })
+  merge(old, now, BEN)
+  expect(now.texts).toEqual(['door code', 'cream', 'eggs✓'])
+})
+
+test('G25: the user’s tick of another person’s item follows when that person brings the item', () => {
+  const { old, now } = fork()
+  submit(old, CLEO, add('tea'))
+  submit(old, BEN, { type: 'check', id: commandId(CLEO, 1), done: true })
+  merge(old, now, BEN)
+  expect(question(old, now)).toEqual(['tea: cleo added, ben finished'])
+  merge(old, now, CLEO)
+  expect([now.texts, now.replica.conflicts.open, question(old, now)]).toEqual([['tea✓', 'milk', 'eggs'], [], []])
+})
+
+test('G25: a deletion whose tombstone was evicted is withheld too', () => {
+  const { old, now } = fork()
+  submit(old, EVE, { type: 'delete', id: MILK })
+  for (let count = 0; count < LIMITS.tombstones; count++) {
+    submit(old, BEN, add('note'))
+    submit(old, BEN, { type: 'delete', id: commandId(BEN, old.replica.lastSeq(BEN)) })
+  }
+  merge(old, now, BEN)
+  expect([now.texts, question(old, now)]).toEqual([['milk', 'eggs'], ['milk: somebody deleted']])
+})
+
+const steps = modelSteps(12, SECTION_KINDS)
+const RUNS = { numRuns: Number(process.env['RUNS'] ?? 100) }
+
+test('G25: whatever other people did, merging the user’s one new row changes nothing else, and logs none of their texts', () => {
+  const property = fc.property(steps, steps, steps, fc.boolean(), (before, there, here, isHeading) => {
+    const { old, now } = fork(before)
+    play(old, there, [EVE, CLEO])
+    submit(old, BEN, { type: 'add', after: null, text: 'own', ...(isHeading && { heading: true }) })
+    play(now, here, [ANN])
+    const expected = now.replica.agreed.view()
+    merge(old, now, BEN)
+    const { name, items } = now.replica.agreed.view()
+    const others = items.filter(({ text }) => text !== 'own')
+    // A new heading takes along the items that its author saw below it.
+    const arranged = (all: typeof items): unknown => (isHeading ? new Set(all) : all)
+    expect([name, arranged(others), items.length]).toEqual([expected.name, arranged(expected.items), others.length + 1])
+    expect(Buffer.from(now.replica.snapshot()!).includes(`${EVE}.`)).toBe(false)
+    expect(now.replica.conflicts.open).toEqual([])
+  })
+  fc.assert(property, RUNS)
+})
+
+test('G25: the list has the contents of the copy once the user accepts, or at once if there is nothing to ask', () => {
+  const property = fc.property(steps, steps, (before, there) => {
+    const { old, now } = fork(before)
+    play(old, there, [BEN, EVE, CLEO])
+    const isAsked = question(old, now).length > 0
+    merge(old, now, BEN)
+    if (isAsked && question(old, now).length > 0) merge(old, now)
+    expect(contentsOf(now)).toEqual(contentsOf(old))
+  })
+  fc.assert(property, RUNS)
+})
+
+test('G25: if all people bring their own edits, the list has each value of the copy, or a conflict', () => {
+  const property = fc.property(steps, steps, (before, there) => {
+    const { old, now } = fork(before)
+    play(old, there, [BEN, EVE, CLEO])
+    for (const person of [BEN, EVE, CLEO]) merge(old, now, person)
+    if (now.replica.conflicts.isEmpty) expect(contentsOf(now)).toEqual(contentsOf(old))
+  })
+  fc.assert(property, RUNS)
+})
