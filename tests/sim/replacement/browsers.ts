@@ -8,6 +8,7 @@ import { SESSIONS, EAGER_LEVEL } from '../../../shared/limits.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
 import { SimPage, type BrowserTab, type PageOwner } from '../../../shared/sim/page.ts'
+import { SimMarkerServer } from '../../../shared/sim/signaling.ts'
 import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Barrier, Station } from '../../../shared/sim/transport.ts'
 import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
@@ -21,6 +22,7 @@ import { profileOf } from '../recovery/run.ts'
 
 export class LinkBrowsers implements PageOwner {
   readonly simulation: Simulation
+  readonly server: SimMarkerServer
   readonly profile: PageOwner['profile']
   readonly settings: PageOwner['settings']
   readonly prng: PageOwner['prng']
@@ -48,6 +50,7 @@ export class LinkBrowsers implements PageOwner {
 
   constructor(seed: number) {
     this.simulation = new Simulation({ seed, budget: 300_000, trace: null })
+    this.server = new SimMarkerServer(this.simulation)
     this.profile = { ...profileOf(seed), sessions: SESSIONS, eagerLevel: EAGER_LEVEL }
     this.settings = this.profile.settings
     this.prng = { clock: this.simulation.prng('clock'), disk: this.simulation.prng('disk') }
@@ -112,7 +115,8 @@ export class LinkBrowsers implements PageOwner {
     this.#secrets.set(tab, secret)
     const page = (tab.page = new SimPage(this, machine, tab))
     const options = this.#optionsOf(page, secret)
-    const link = { secret, createSecret: () => this.#newSecret(secret), isKept: () => this.isKept }
+    const server = tab.isOlder ? undefined : this.server.connect(page)
+    const link = { secret, server, createSecret: () => this.#newSecret(secret), isKept: () => this.isKept }
     const record = { room: options.room, secret, name: '', visitedAt: 0, items: 0, pending: 0, agreedAt: null }
     page.load(
       (changed) => options.registry.putList(record).then(() => ListClient.open(options, changed, this.events, link)),
@@ -131,7 +135,9 @@ export class LinkBrowsers implements PageOwner {
     const barrier: Barrier = (from, to) => (from.machine === index) !== (to.machine === index)
     this.#barriers.add(barrier)
     for (const network of this.#networks.values()) network.block(barrier)
+    const reconnect = this.server.isolate(index)
     return () => {
+      reconnect()
       this.#barriers.delete(barrier)
       for (const network of this.#networks.values()) network.free(barrier)
     }
