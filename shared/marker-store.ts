@@ -4,12 +4,12 @@
  */
 import { idOfMarker, type LinkMarker } from './wire/link-marker.ts'
 
-export interface MarkerLimits {
+interface MarkerLimits {
   readonly total: number
   readonly perSource: number
 }
 
-export const MARKER_LIMITS: MarkerLimits = { total: 20_000, perSource: 1_000 }
+const MARKER_LIMITS: MarkerLimits = { total: 20_000, perSource: 1_000 }
 
 export interface StoredMarker {
   readonly marker: LinkMarker
