@@ -43,6 +43,6 @@ test.each([
   [PANEL, 3, 0],
   [PANEL, 4, 0],
   [PANEL, 5, 0],
-])('no label is crossed or clipped in a $width × $height diagram with %i nodes, %i of them partitioned off', (space, count, others) => {
+])('no label is crossed or clipped in a diagram of %j with %i nodes, %i of them partitioned off', (space, count, others) => {
   expect(badLabels(space, count, others)).toBe(0)
 })
