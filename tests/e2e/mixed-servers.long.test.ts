@@ -1,4 +1,4 @@
-/** Pages, rooms and servers of release 17beb1e work with current ones, in both directions. */
+/** Pages, rooms and servers of releases 17beb1e and 5f98917a work with current ones, in both directions. */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -16,7 +16,9 @@ import { RoomEnvironment, SEATS, settled, type RoomTab } from '../support/room-t
 import { builtPage, spawnServer } from '../support/site.ts'
 import type { Tab } from '../support/tab.ts'
 
-const released = unpackReleasedPrograms()
+const RELEASES = ['17beb1e', '5f98917a'] as const
+const released = { '17beb1e': unpackReleasedPrograms('17beb1e'), '5f98917a': unpackReleasedPrograms('5f98917a') }
+type Release = keyof typeof released
 const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
 let server: { readonly child: ChildProcess; readonly port: number } | null = null
 
@@ -24,20 +26,20 @@ async function stopServer(): Promise<void> {
   if (server?.child.kill('SIGTERM') === true) await once(server.child, 'exit')
 }
 
-/** Replaces the running server, on the same port and with the same folder. Either one serves the current page. */
-async function runServer(build: 'released' | 'current'): Promise<string> {
+/** Replaces the running server, on the same port and with the folder of `release`. Either one serves the current page. */
+async function runServer(build: 'released' | 'current', release: Release): Promise<string> {
   await stopServer()
-  const program = build === 'released' ? [released.server] : undefined
-  server = await spawnServer(await builtPage(), server?.port ?? 0, 'localhost', [], { KEEP: join(folder, 'lists') }, program)
+  const program = build === 'released' ? [released[release].server] : undefined
+  server = await spawnServer(await builtPage(), server?.port ?? 0, 'localhost', [], { KEEP: join(folder, release) }, program)
   return `http://localhost:${server.port}/`
 }
 
-const environment = new TestEnvironment(async () => ({ url: await runServer('released'), close: stopServer }))
+const environment = new TestEnvironment(async () => ({ url: await runServer('released', RELEASES[0]), close: stopServer }))
 const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
   await environment.close()
-  released.remove()
+  for (const release of RELEASES) released[release].remove()
   rmSync(folder, { recursive: true })
 })
 
@@ -49,41 +51,45 @@ async function editInEach(scenario: Scenario, tabs: readonly Tab[], prefix: stri
   }
 }
 
-test.skipIf(!isPosix)('N12: released and current pages share a kept list on a released server, and go on when the server is upgraded', () =>
-  environment.play(async (scenario) => {
-    // The released pages use polling, and the browser logs every request that fails while the server is replaced.
-    scenario.allowErrors(new RegExp(`LOCAL_NETWORK_ACCESS_CHECKS|${SERVER_DOWN_ERRORS.source}`))
-    for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, '17beb1e')
-    const older = await scenario.createList('old', 'Older', 'Both ages')
-    await older.add('Tent')
-    await enableKeeper(older)
-    await untilServerLeads(scenario, older)
-    await older.close()
+test.skipIf(!isPosix).each(RELEASES)(
+  'N12: pages of %s and current ones share a kept list on its server, also after a server upgrade',
+  (release) =>
+    environment.play(async (scenario) => {
+      // The released pages use polling, and the browser logs every request that fails while the server is replaced.
+      scenario.allowErrors(new RegExp(`LOCAL_NETWORK_ACCESS_CHECKS|${SERVER_DOWN_ERRORS.source}`))
+      await runServer('released', release)
+      for (const machine of ['old', 'old-late']) await releasedPage((await environment.machine(machine)).context, release)
+      const older = await scenario.createList('old', 'Older', 'Both ages')
+      await older.add('Tent')
+      await enableKeeper(older)
+      await untilServerLeads(scenario, older)
+      await older.close()
 
-    const newer = await scenario.open('new', 'Newer', older.link)
-    await untilAgreed(scenario, newer, 'Tent')
-    const again = await scenario.open('old', 'Again', older.link)
-    await editInEach(scenario, [newer, again], 'before')
+      const newer = await scenario.open('new', 'Newer', older.link)
+      await untilAgreed(scenario, newer, 'Tent')
+      const again = await scenario.open('old', 'Again', older.link)
+      await editInEach(scenario, [newer, again], 'before')
 
-    await runServer('current')
-    await untilServerLeads(scenario, newer)
-    const late = await scenario.open('old-late', 'Late', older.link)
-    await untilAgreed(scenario, late, 'Tent')
-    await editInEach(scenario, [newer, again, late], 'after')
-    expect(await scenario.agree()).toEqual(['Tent', 'before Newer', 'before Again', 'after Newer', 'after Again', 'after Late'])
-  }),
+      await runServer('current', release)
+      await untilServerLeads(scenario, newer)
+      const late = await scenario.open('old-late', 'Late', older.link)
+      await untilAgreed(scenario, late, 'Tent')
+      await editInEach(scenario, [newer, again, late], 'after')
+      expect(await scenario.agree()).toEqual(['Tent', 'before Newer', 'before Again', 'after Newer', 'after Again', 'after Late'])
+    }),
 )
 
 test.each([
-  ['released', ['old', 'new', 'old']],
-  ['current', ['new', 'old', 'new']],
-] as const)('N12: released and current room libraries share a room on a %s server, also after its creator leaves', async (build, ages) => {
+  ['17beb1e', 'released', ['old', 'new', 'old']],
+  ['17beb1e', 'current', ['new', 'old', 'new']],
+  ['5f98917a', 'released', ['old', 'new', 'old']],
+] as const)('N12: room.js of %s and the current one share a room on a %s server after its creator left', async (release, build, ages) => {
   await environment.site()
-  const options = SEATS.replace('start:', `server: '${await runServer(build)}flotilla', start:`)
+  const options = SEATS.replace('start:', `server: '${await runServer(build, release)}flotilla', start:`)
   const tabs: RoomTab[] = []
   for (const [k, age] of ages.entries()) {
     const { context } = await rooms.machine(`${age}${k}`)
-    if (age === 'old') await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+    if (age === 'old') await context.route('**/room.js', (route) => route.fulfill({ path: released[release].roomLibrary }))
     tabs.push(await rooms.open(`${age}${k}`, `Player${k}`, k === 0 ? '' : (await tabs[0]!.view()).link, options))
   }
   const [creator, ...others] = tabs

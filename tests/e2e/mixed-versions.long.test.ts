@@ -121,6 +121,20 @@ test('C32: sections and sorting wait for a member on build 17beb1e to reload, an
     expect((await late.items()).map(({ text }) => text)).not.toContain('Fruit')
   }))
 
+test('C32: a member on build 5f98917a and a current one both add headings to their list and sort it', () =>
+  environment.play(async (scenario) => {
+    scenario.allowErrors(UNKNOWN_PAGE)
+    await Promise.all([useBuild('A', 'current'), useBuild('B', '5f98917a')])
+    for (const tab of await scenario.cluster(['A', 'B'], 'Shopping')) {
+      await scenario.until('the heading is added', () => tab.page.evaluate(async () => (await window.flotilla.addHeading('Shop')).ok))
+      await tab.page.evaluate(async () => {
+        for (const text of ['Pears', 'Figs']) await window.flotilla.add(text)
+        await window.flotilla.sort('en')
+      })
+    }
+    expect(await scenario.agree()).toEqual(['Figs', 'Pears', 'Figs', 'Pears'])
+  }))
+
 test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spares the items that this member changed', () =>
   environment.play(async (scenario) => {
     scenario.allowErrors(UNKNOWN_PAGE)
@@ -144,7 +158,7 @@ test('C31: with a member on build 17beb1e, "Delete done" from an offline tab spa
   }))
 
 // Builds before protocol 6, such as d7a43f6, cannot follow a list to another cluster, so they ask their user to reload.
-test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae'] as const)(
+test.skipIf(!isPosix).each(['d7a43f6', 'c2ae9ae', '5f98917a'] as const)(
   'G5, G7: a lost browser on build %s returns after a new cluster was forced, and its unshared edits are merged',
   (build) =>
     environment.play(async (scenario) => {

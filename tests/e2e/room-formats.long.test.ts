@@ -1,13 +1,13 @@
-/** Rooms with the real `room.js` of release 17beb1e, which only knows room format 1. */
+/** Rooms with the real `room.js` of release 17beb1e, which only knows room format 1, and of 5f98917a, which knows format 2. */
 import { afterAll, expect, test } from 'vitest'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { RoomEnvironment, until, type RoomTab } from '../support/room-tab.ts'
+import { RoomEnvironment, settled, until, type RoomTab } from '../support/room-tab.ts'
 
-const released = unpackReleasedPrograms()
+const released = { '17beb1e': unpackReleasedPrograms('17beb1e'), '5f98917a': unpackReleasedPrograms('5f98917a') }
 const rooms = new RoomEnvironment()
 afterAll(async () => {
   await rooms.close()
-  released.remove()
+  for (const programs of Object.values(released)) programs.remove()
 })
 
 const todosApp = (length: number, more = ''): string => `{
@@ -21,10 +21,10 @@ const todosApp = (length: number, more = ''): string => `{
   },
 }`
 
-async function open(machine: string, age: 'released' | 'current', link: string, app: string): Promise<RoomTab> {
+async function open(machine: string, age: keyof typeof released | 'current', link: string, app: string): Promise<RoomTab> {
   const { context } = await rooms.machine(machine)
   await context.unrouteAll()
-  if (age === 'released') await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  if (age !== 'current') await context.route('**/room.js', (route) => route.fulfill({ path: released[age].roomLibrary }))
   return rooms.open(machine, machine, link, app)
 }
 
@@ -35,7 +35,7 @@ test('O11: a released member applies small array patches, and asks for a reload 
   const app = todosApp(1_000)
   const leader = await open('ada', 'current', '', app)
   const { link } = await leader.view()
-  const old = await open('ben', 'released', link, app)
+  const old = await open('ben', '17beb1e', link, app)
   expect([await leader.do('editAndPush'), await old.do('removeTwo'), await old.do('count')]).toEqual([undefined, undefined, 1])
   const before = await stateOf(old)
   await until('both have the same state', async () => (await stateOf(leader)) === before)
@@ -44,7 +44,7 @@ test('O11: a released member applies small array patches, and asks for a reload 
   expect([await leader.do('sort'), await leader.do('count')]).toEqual([undefined, 2])
   await until('the released member asks for a reload', () => asksForReload(old))
   expect(await stateOf(old)).toBe(before)
-  const late = await open('cy', 'released', link, app)
+  const late = await open('cy', '17beb1e', link, app)
   await until('the released newcomer asks for a reload', () => asksForReload(late))
 
   await old.page.close()
@@ -56,10 +56,10 @@ test('O11: a released member applies small array patches, and asks for a reload 
 
 test('O12: a room that a large upgrade blocked in the released build recovers in the current one', async () => {
   const second = todosApp(20_000, `version: 2, upgrade(state) { for (const todo of state.todos) todo.note = 'y'.repeat(150) },`)
-  const first = await open('ada', 'released', '', todosApp(20_000))
+  const first = await open('ada', '17beb1e', '', todosApp(20_000))
   const { link } = await first.view()
   await first.page.close()
-  const blocked = await open('ada', 'released', link, second)
+  const blocked = await open('ada', '17beb1e', link, second)
   expect(await blocked.do('count')).toContain('Change less at once')
   await blocked.page.close()
 
@@ -70,8 +70,26 @@ test('O12: a room that a large upgrade blocked in the released build recovers in
 })
 
 test('O11: a released leader hands over to an app with timers of the same version, and asks for a reload', async () => {
-  const old = await open('ada', 'released', '', todosApp(1))
+  const old = await open('ada', '17beb1e', '', todosApp(1))
   const timed = await open('ben', 'current', (await old.view()).link, todosApp(1, 'timers: { count: () => 1 },'))
   await until('the timer has fired', async () => (await timed.view()).state.count === 1)
   expect([await asksForReload(old), await asksForReload(timed), (await old.view()).state.count]).toEqual([true, false, 0])
+})
+
+test.each([
+  ['5f98917a', 'current'],
+  ['current', '5f98917a'],
+] as const)('O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads', async (first, second) => {
+  // The timer makes each odd count even.
+  const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
+  const creator = await open('ada', first, '', app)
+  const joiner = await open('ben', second, (await creator.view()).link, app)
+  await settled([creator, joiner], { voters: 2 })
+  expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
+  for (const tab of [creator, joiner]) await until('the timer has fired', async () => (await tab.view()).state.count === 2)
+  expect(await stateOf(joiner)).toBe(await stateOf(creator))
+  await creator.page.close()
+  expect(await joiner.do('count')).toBe(3)
+  await until('the timer has fired again', async () => (await joiner.view()).state.count === 4)
+  await joiner.page.close()
 })
