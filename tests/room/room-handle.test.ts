@@ -16,7 +16,6 @@ const commands = {
   },
   describe: (_: State, argument: unknown) => String(argument),
   push: (state: State, item: unknown, { by }: { by: string }) => void (by !== '' && state.items.push(item)),
-  move: (state: State, x: unknown, y: unknown) => void state.items.push([x, y]),
   reduce: (state: State) => ({ ...state, count: 9 }),
   copy: (state: State) => ({ ...state }),
 }
@@ -45,17 +44,19 @@ test('an omitted argument reaches the leader as undefined, so defaults apply, an
   expect(await settled(rooms, answers)).toEqual([1, 2, 'undefined', 'null'])
 })
 
-test('a call with a second argument is rejected and changes nothing', async () => {
+test('further arguments of a call are ignored, with one warning for each command', async () => {
   const { rooms, ben } = await two()
-  for (const y of [4, 0, 1, 'b', null, { fast: true }])
-    await expect(ben.room.do['move']!(3, y)).rejects.toThrow('move was given 2 arguments, but a command takes one')
-  await expect(ben.room.do['add']!(1, 2, 3)).rejects.toThrow('add was given 3 arguments')
-  await rooms.pass(200)
-  expect(ben.room.state).toEqual(START)
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const answers = [0, 1, 1, null, { fast: true }].map((extra) => ben.room.do['add']!(2, extra))
+  expect(await settled(rooms, [...answers, ben.room.do['describe']!('a', undefined)])).toEqual([2, 4, 6, 8, 10, 'a'])
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('add takes one argument and ignores the others')]])
 })
 
 test('a command can be the callback of map, forEach, Array.from or an event', async () => {
   const { rooms, ben } = await two()
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
   const answers: Promise<unknown>[] = []
   const push = (...given: unknown[]): number => answers.push(ben.room.do['push']!(...given))
   ;['a', 'b'].forEach(push)
