@@ -2,6 +2,7 @@
 import type { Millis } from '../host/ports.ts'
 import { argumentOf, edit, type Edited } from './draft.ts'
 import { refusalOf } from './errors.ts'
+import { screened } from './inherited-keys.ts'
 import type { RoomValue } from './patch-machine.ts'
 import type { RoomAnswer, RoomCall } from './payload.ts'
 import { RoomClock } from './room-clock.ts'
@@ -13,7 +14,13 @@ export type { Context, Rules }
 
 /** Commands may call each other: `this.take(state, seat, context)`. */
 export function call({ commands }: Rules, name: string, state: unknown, argument: unknown, context: Context): unknown {
-  return commands[name]!.call(commands, state as never, argumentOf(argument) as never, context)
+  const given = {
+    by: screened(context.by),
+    get now() {
+      return context.now
+    },
+  }
+  return commands[name]!.call(commands, state as never, argumentOf(argument) as never, given)
 }
 
 export class CommandRunner {
@@ -48,7 +55,9 @@ export class CommandRunner {
 
   /** The timer or `onPeople` that is due now, if any. */
   dueTask(value: RoomValue): ScheduledTask | null {
-    const task = nextTask(this.#rules, value[0], handledIn(value))
+    const own = this.#rules.onPeople
+    const onPeople: Rules['onPeople'] = own && ((state, people, context) => own(state, argumentOf(people) as never, context))
+    const task = nextTask({ ...this.#rules, onPeople }, value[0], handledIn(value))
     return task !== null && task.at <= this.#clock.now(value[1]) ? task : null
   }
 

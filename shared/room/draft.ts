@@ -1,6 +1,6 @@
 /** Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are shared. */
 import { LIMITS } from '../limits.ts'
-import { hideInherited, HIDING_PROTOTYPE, inherited, runHidingInherited } from './inherited-keys.ts'
+import { hideInherited, HIDING_PROTOTYPE, inherited, isProbing, noteStored, runWithTypedKeys, screened } from './inherited-keys.ts'
 
 /** An object or an array. */
 export type Branch = Record<string, unknown>
@@ -27,24 +27,27 @@ const NO_PROTO = 'Prefix keys that users type, or use ids'
 
 /**
  * Runs `change` on a draft of `state`, which it may read `maxReads` times. Rethrows its exceptions, leaving no new state. `change` runs
- * twice if it uses `hasOwnProperty` as a key.
+ * several times if it meets a text such as `constructor`.
  */
 export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: number = LIMITS.roomLooks): Edited<S> {
   const drafts = new Map<unknown, Draft>()
-  const run = (): readonly [draft: S, answer: unknown] => {
+  const run = (): Edited<S> => {
+    drafts.clear()
     const draft = drafted(state, drafts, maxReads) as S
-    try {
-      return [draft, change(draft)]
-    } catch (error) {
-      if (!isBranch(error) || error['name'] !== 'DataCloneError') throw error
-      throw new Unfit('structuredClone cannot copy the state in a command. Use JSON.parse(JSON.stringify(value)).')
-    }
+    const answer = change(draft)
+    if (isBranch(answer) && typeof answer['then'] === 'function') throw new Unfit('A command returns its answer at once, not a promise.')
+    const finish = finisher(drafts)
+    return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
   }
-  const [draft, answer] = runHidingInherited(run, (value) => drafts.has(value))
-  if (isBranch(answer) && typeof answer['then'] === 'function') throw new Unfit('A command returns its answer at once, not a promise.')
-  const finish = finisher(drafts)
-  return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
+  try {
+    return runWithTypedKeys(run, (value) => drafts.has(value), refuseKey)
+  } catch (error) {
+    if (!isBranch(error) || error['name'] !== 'DataCloneError') throw error
+    throw new Unfit('structuredClone cannot copy the state in a command. Use JSON.parse(JSON.stringify(value)).')
+  }
 }
+
+const refuseKey = (name: string): never => refuse(`The key ${name}`, 'leads to a built-in object', NO_PROTO)
 
 /**
  * A deeply frozen copy of the value without undefined properties. Throws `Unfit` if it is not plain data; `name` labels it in the message.
@@ -77,29 +80,35 @@ export function copyOf(part: Branch): Branch {
   return copy
 }
 
-/** A deep copy of a command's argument for the running command, which may change it. It has no inherited keys, like the state. */
+/** A deep copy of an argument for the running command, which may change it. */
 export function argumentOf(value: unknown): unknown {
-  if (!isBranch(value)) return value
-  const copy = copyOf(value)
-  for (const key of Object.keys(copy)) copy[key] = argumentOf(copy[key])
-  return hideInherited(copy)
+  return isBranch(value) ? hideInherited(mapInput(value, argumentOf)) : screened(value)
+}
+
+/** A shallow copy for the running command, with its keys screened and its values converted. */
+function mapInput(part: Branch, convert: (value: unknown) => unknown): Branch {
+  if (Array.isArray(part)) return [...part].map(convert) as unknown as Branch
+  const copy: Branch = {}
+  for (const key of Object.keys(part)) copy[screened(key)] = convert(part[key])
+  return copy
 }
 
 /** Nested parts become drafts lazily, on access, so that a large state costs no more than a small one. */
 function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number): unknown {
   let reads = 0
   const draftOf = (base: Branch): Branch => {
-    const copy = copyOf(base)
+    const copy = mapInput(base, screened)
+    const original = isProbing() ? copyOf(copy) : base
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
         if (++reads > maxReads)
           throw new Unfit(`This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`)
-        if (isHidden(target, key)) return inherited(key)
+        if (!Object.hasOwn(target, key)) return inherited(target, key, 'draft')
         const value: unknown = Reflect.get(target, key, receiver)
-        const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(base, key) && base[key] === value
+        const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(original, key) && original[key] === value
         return isUntouched ? (target[key] = draftOf(value)) : hideInherited(value)
       },
-      has: (target, key) => !isHidden(target, key) && key in target,
+      has: (target, key) => Object.hasOwn(target, key) || inherited(target, key, 'draft') !== undefined,
       set(target, key, value) {
         if (key === '__proto__') throw new Unfit(`The state cannot have the key __proto__. ${NO_PROTO}.`)
         return Reflect.set(target, key, hideInherited(value))
@@ -110,10 +119,6 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number):
   }
   return isBranch(state) ? draftOf(state) : state
 }
-
-/** Arrays keep their methods. */
-const isHidden = (target: Branch, key: string | symbol): boolean =>
-  Array.isArray(target) ? key === '__proto__' : !Object.hasOwn(target, key)
 
 /** Turns drafts, and values that have drafts in them, into parts of a state. */
 function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: ValuePath) => unknown {
@@ -138,6 +143,7 @@ function finisher(drafts: ReadonlyMap<unknown, Draft>): (value: unknown, place: 
       if (part === undefined && !isArray) continue
       if (key === '__proto__') refuse(place, 'has a key __proto__', NO_PROTO)
       const old = draft !== undefined && Object.hasOwn(draft.base, key) ? draft.base[key] : undefined
+      if (part !== old && typeof key === 'string') noteStored(key, part)
       if (part === undefined || part !== old) part = finish(part, [place, textOf(`${key}`, place)])
       isChanged ||= part !== old
       next[key] = part

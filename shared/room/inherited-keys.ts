@@ -1,45 +1,197 @@
 /**
- * Hides `Object.prototype` from a running command, because keys may be names that users typed. Drafts ask `inherited`. The command's own
- * objects cannot become proxies, since `(state.a ??= {})[name]` uses the object itself, so they get another prototype until it ends.
+ * Lets a name that a user typed, such as `constructor`, be an ordinary key in a command. `scores[name]` must then be undefined, while a
+ * library needs `scores.constructor` to be `Object`, and a proxy cannot tell these reads apart. So a command gets ordinary objects, unless
+ * its input mentions an inherited name. Then a probe runs it with that name misspelled in the input. Lookups that the probe misspells
+ * come from the input, and find nothing in the real run. If the two runs do not line up, no lookup of that name finds anything.
  */
+import { BuiltInGuard } from './built-ins.ts'
 
-interface Run {
+/** `object` is an argument or a new object. Those cannot be proxies: `(state.a ??= {})[name]` uses the object itself. */
+type Holder = 'draft' | 'object'
+
+interface Plan {
+  /** The inherited names that the input is known to mention. */
+  readonly names: readonly string[]
+  /** Whether lookups in objects are intercepted, by another prototype that libraries may notice. */
+  readonly interceptsObjects?: boolean
+  /** Whether a lookup of one of `names` finds nothing, given the number of earlier ones. */
+  readonly hides?: (name: string, count: number) => boolean
+  readonly isProbe?: boolean
+}
+
+interface Run extends Plan {
   readonly isDraft: (value: object) => boolean
+  readonly guard: BuiltInGuard
+  /** The lookups of each inherited name, in order. True for one that was misspelled or hidden. */
+  readonly lookups: Map<PropertyKey, boolean[]>
+  /** Whether intercepting objects has made a difference. */
+  hasHiddenInObject: boolean
   /** The objects whose prototype was replaced, with the original. */
   readonly prototypes: Map<object, object>
   /** How many elements of each array were visited. */
   readonly visited: Map<object, number>
-  /** How the command has used `hasOwnProperty`. */
-  method: 'unused' | 'read' | 'called' | 'hidden'
+  /** A name in the input that `names` lacks. It voids the run. */
+  mentioned: string | null
+  /** An inherited name that the command has evidently used as a key. It voids the run. */
+  misused: string | null
 }
+
+/** `result` returns or throws what the command did. */
+type FinishedRun<T> = Run & { readonly result: () => T }
+
+const ORDINARY: Readonly<Record<string, object>> = {}
+const lettersOf = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '')
+const NAMES = new Map(Object.getOwnPropertyNames(Object.prototype).map((name) => [lettersOf(name), name]))
+const PATTERNS = [...NAMES].map(([letters, name]) => (name.startsWith('_') ? name : letters.split('').join('[^a-z]*')))
+/** Ignores case, punctuation and other words, because commands trim, split and normalize names. */
+const MENTION = new RegExp(`(?<![a-z])(?:${PATTERNS.join('|')})(?![a-z])`, 'gi')
+const misspelled = (name: string): string => `${name.slice(0, -1)}q`
 
 let current: Run | null = null
 
-/** A key that is added to an object passes through its prototype's `set`, so nested new objects are found too. */
-export const HIDING_PROTOTYPE: object = new Proxy(
-  {},
-  {
-    get: (_, key) => inherited(key),
-    has: () => false,
-    set: (_, key, value, receiver) => Reflect.set(Object.create(null) as object, key, hideInherited(value), receiver),
-  },
-)
-
-/** What a key reads as in an object that lacks it: undefined, except for the two methods that apps rely on. */
-export function inherited(key: string | symbol): unknown {
-  const run = current
-  if (key === Symbol.toPrimitive) return () => '[object Object]'
-  if (key !== 'hasOwnProperty' || run?.method === 'hidden') return undefined
-  if (run?.method === 'unused') run.method = 'read'
-  return function (this: object, name: string): boolean {
-    if (run !== null) run.method = 'called'
-    return Object.hasOwn(this, name)
+/** Runs `command`, several times if it meets an inherited name. Calls `refuse` if that name is a key of an object that cannot hide it. */
+export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], refuse: (name: string) => never): T {
+  const names: string[] = []
+  const randoms: number[] = []
+  const repeat = (plan: Plan): FinishedRun<T> => runOnce(() => withRandoms(randoms, command), isDraft, plan)
+  const misused = new Set<string>()
+  const probeAndRun = (interceptsObjects: boolean): FinishedRun<T> => {
+    const probe = repeat({ names, interceptsObjects, isProbe: true })
+    if (probe.mentioned !== null) return probe
+    const unaligned = new Set(misused)
+    const hides = (name: string, count: number): boolean => unaligned.has(name) || (probe.lookups.get(name)?.[count] ?? true)
+    for (;;) {
+      const run = repeat({ names, interceptsObjects, hides })
+      if (run.mentioned !== null) return run
+      const name = names.find((one) => !unaligned.has(one) && !isAligned(run.lookups.get(one), probe.lookups.get(one)))
+      if (name === undefined) return run.prototypes.size === 0 || run.hasHiddenInObject ? run : probeAndRun(false)
+      unaligned.add(name)
+    }
+  }
+  for (let run = runOnce(command, isDraft, { names }); ; run = probeAndRun(true)) {
+    const name = run.mentioned ?? run.misused
+    if (name === null) return run.result()
+    if (misused.has(name)) refuse(name)
+    if (run.mentioned === null) misused.add(name)
+    names.push(name)
   }
 }
 
-/** Hides the inherited keys of the plain objects in `value` until the running command ends. Frozen objects keep them. */
+/** A run may also make fewer lookups than its probe if none is misspelled: an own key `constructor` answers a library's lookup. */
+function isAligned(run: readonly boolean[] = [], probe: readonly boolean[] = []): boolean {
+  return run.length === probe.length || (run.length < probe.length && !probe.includes(true))
+}
+
+function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): FinishedRun<T> {
+  const [outer, guard] = [current, new BuiltInGuard()]
+  for (const name of ['__proto__', 'constructor', ...plan.names]) guard.watch(name, ORDINARY[name] ?? Object.prototype)
+  for (const name of plan.names) guard.watch(name, (Reflect.get([], name) as object | undefined) ?? Array.prototype)
+  const run: Run = (current = {
+    isDraft,
+    guard,
+    lookups: new Map(),
+    hasHiddenInObject: false,
+    prototypes: new Map(),
+    visited: new Map(),
+    mentioned: null,
+    misused: null,
+    ...plan,
+  })
+  let result: () => T
+  try {
+    const value = command()
+    result = () => value
+  } catch (error) {
+    result = () => {
+      throw error
+    }
+  }
+  current = outer
+  for (const [value, prototype] of run.prototypes) Reflect.setPrototypeOf(value, prototype)
+  run.misused = guard.restore() ?? run.misused
+  return Object.assign(run, { result })
+}
+
+/** Runs are comparable only if they draw the same numbers: a command may pick a random player. New numbers are added to `randoms`. */
+function withRandoms<T>(randoms: number[], command: () => T): T {
+  const { random } = Math
+  let drawn = 0
+  Reflect.set(Math, 'random', () => (randoms[drawn++] ??= random()))
+  try {
+    return command()
+  } finally {
+    Reflect.set(Math, 'random', random)
+  }
+}
+
+/** Every key and value passes through this before the running command sees it. Aborts the run if a text mentions a new name. */
+export function screened<T>(value: T): T {
+  const run = current
+  if (run === null || typeof value !== 'string' || value.search(MENTION) < 0) return value
+  return value.replace(MENTION, (mention) => {
+    const name = NAMES.get(lettersOf(mention))!
+    if (run.names.includes(name)) return run.isProbe ? misspelled(mention) : mention
+    run.mentioned = name
+    throw new Error('The command restarts.')
+  }) as T
+}
+
+/** True if `screened` changes keys and values. The result of such a run is discarded. */
+export const isProbing = (): boolean => current?.isProbe === true
+
+/** What `key` reads as in an object or array that has no such key of its own. Arrays keep their methods. */
+export function inherited(target: object, key: PropertyKey, holder: Holder): unknown {
+  if (current !== null && !Array.isArray(target)) {
+    if (typeof key === 'string' && recordLookup(current, key)) {
+      current.hasHiddenInObject ||= holder === 'object'
+      return undefined
+    }
+    // Conversion to text must work even if `toString` is hidden.
+    if (key === Symbol.toPrimitive && current.names.length > 0) return () => '[object Object]'
+  }
+  const value: unknown = key === '__proto__' ? undefined : Reflect.get(target, key)
+  if (typeof value === 'function') current?.guard.watch(String(key), value)
+  return value
+}
+
+/** Returns true if the lookup must find nothing. */
+function recordLookup({ names, hides, isProbe, lookups }: Run, key: string): boolean {
+  const name = (isProbe && names.find((one) => misspelled(one) === key)) || key
+  if (!(name in ORDINARY)) return false
+  const earlier = lookups.get(name) ?? []
+  const isHidden = name !== key || (names.includes(name) && hides?.(name, earlier.length) === true)
+  earlier.push(isHidden)
+  lookups.set(name, earlier)
+  return isHidden
+}
+
+/**
+ * Detects a stored value that was computed from an inherited function, as by `counts[word] = (counts[word] ?? 0) + 1`. The input need not
+ * mention that word: it may come from the app's own dictionary.
+ */
+export function noteStored(key: string, value: unknown): void {
+  if (current === null || !(key in ORDINARY) || current.names.includes(key)) return
+  if (typeof value === 'string' ? value.includes('[native code]') : typeof value === 'function' || Number.isNaN(value))
+    current.misused = key
+}
+
+/**
+ * A key that is added to an object passes through its prototype's `set`, so nested new objects are found too. The prototype itself shows
+ * its `constructor`, by which lodash and Immer recognize a plain object.
+ */
+export const HIDING_PROTOTYPE: object = new Proxy(Object.defineProperty({}, 'constructor', { value: Object, configurable: true }), {
+  get: (target, key, receiver) => (receiver === HIDING_PROTOTYPE ? Reflect.get(target, key) : inherited(target, key, 'object')),
+  has: (target, key) => inherited(target, key, 'object') !== undefined,
+  set(_, key, value, receiver) {
+    // An ordinary object would pass this assignment to an inherited setter.
+    if (key === '__proto__' && current !== null) current.hasHiddenInObject = true
+    return Reflect.set(Object.create(null) as object, key, hideInherited(value), receiver)
+  },
+})
+
+/** If this run intercepts objects, gives the plain objects in `value` another prototype until it ends. Frozen objects keep theirs. */
 export function hideInherited<T>(value: T): T {
-  if (current === null || typeof value !== 'object' || value === null || current.isDraft(value)) return value
+  if (typeof value !== 'object' || value === null || !current?.interceptsObjects || current.isDraft(value)) return value
   if (Array.isArray(value)) {
     const added: unknown[] = value.slice(current.visited.get(value))
     current.visited.set(value, value.length)
@@ -52,20 +204,4 @@ export function hideInherited<T>(value: T): T {
     Object.values(value).forEach(hideInherited)
   }
   return value
-}
-
-/** Runs a command. If it reads `hasOwnProperty` and never calls it, that was a user's name, so it runs again without the method. */
-export function runHidingInherited<T>(command: () => T, isDraft: Run['isDraft'], method: Run['method'] = 'unused'): T {
-  const outer = current
-  const run: Run = (current = { isDraft, prototypes: new Map(), visited: new Map(), method })
-  try {
-    const result = command()
-    if (run.method !== 'read') return result
-  } catch (error) {
-    if (run.method !== 'read') throw error
-  } finally {
-    current = outer
-    for (const [value, prototype] of run.prototypes) Reflect.setPrototypeOf(value, prototype)
-  }
-  return runHidingInherited(command, isDraft, 'hidden')
 }

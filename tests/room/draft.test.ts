@@ -87,10 +87,9 @@ test('O2: edit throws for an async change and for an endless loop', () => {
   expect(change).toThrow('Does it end?')
 })
 
-test.each([...NAMES, '__proto__'])('the name %s reads as undefined in an object that lacks it', (name) => {
-  expect(edit<{ seats: Record<string, unknown> }>({ seats: {} }, ({ seats }) => [seats[name] === undefined, name in seats]).answer).toEqual(
-    [true, false],
-  )
+test.each([...NAMES, '__proto__'])('the typed name %s reads as undefined in an object that lacks it', (name) => {
+  const start = { seats: {} as Record<string, unknown>, typed: name }
+  expect(edit(start, ({ seats, typed }) => [seats[typed] === undefined, typed in seats]).answer).toEqual([true, false])
 })
 
 test('a player named constructor gets points like any other', () => {
@@ -151,25 +150,26 @@ test.each([[JSON.parse('{"__proto__": 1}')], [Object.assign({}, JSON.parse('{"__
   },
 )
 
-test('a command gets a copy of its argument, without inherited keys, which structuredClone accepts', () => {
-  const argument = { points: { ada: 1 } }
-  const read = (_: unknown, given: { points: Points }) => [
-    NAMES.filter((name) => given.points[name]),
+test('a command gets a copy of its argument, without the inherited keys that it names, which structuredClone accepts', () => {
+  const argument = { points: { ada: 1 }, names: NAMES }
+  const read = (_: unknown, given: { points: Points; names: string[] }) => [
+    given.names.filter((name) => given.points[name]),
     structuredClone(given),
     given.points['ada']!++,
   ]
   const rules = { commands: { read } } as unknown as Rules
   const { answer } = edit({}, (draft) => call(rules, 'read', draft, argument, { by: 'ada', now: 0 }))
-  expect(answer).toEqual([[], { points: { ada: 1 } }, 1])
+  expect(answer).toEqual([[], argument, 1])
   expect(argument.points.ada).toBe(1)
 })
 
 test('the state and the objects that a command assigned are ordinary objects afterwards, also if it throws', () => {
   const defaults = { rules: { rounds: 3 } }
   const assign = (draft: { x?: object }): void => void (draft.x = defaults)
-  const { state } = edit({}, assign)
-  expect(() => edit({}, (draft) => (assign(draft), JSON.parse('')))).toThrow(SyntaxError)
-  expect([state, defaults]).toStrictEqual([{ x: { rules: { rounds: 3 } } }, { rules: { rounds: 3 } }])
+  const start: { x?: object; typed: string } = { typed: 'constructor' }
+  const { state } = edit(start, assign)
+  expect(() => edit(start, (draft) => (assign(draft), JSON.parse('')))).toThrow(SyntaxError)
+  expect([state, defaults]).toStrictEqual([{ ...start, x: { rules: { rounds: 3 } } }, { rules: { rounds: 3 } }])
   expect([state, defaults.rules].map((one) => Object.getPrototypeOf(one) === Object.prototype)).toEqual([true, true])
 })
 
