@@ -52,8 +52,7 @@ let current: Run | null = null
 /** Runs `command`, several times if it meets an inherited name. Calls `refuse` if that name is a key of an object that cannot hide it. */
 export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], refuse: (name: string) => never): T {
   const names: string[] = []
-  const randoms: number[] = []
-  const repeat = (plan: Plan): FinishedRun<T> => runOnce(() => withRandoms(randoms, command), isDraft, plan)
+  const repeat = (plan: Plan): FinishedRun<T> => runOnce(command, isDraft, plan)
   const misused = new Set<string>()
   const probeAndRun = (interceptsObjects: boolean): FinishedRun<T> => {
     const probe = repeat({ names, interceptsObjects, isProbe: true })
@@ -64,7 +63,7 @@ export function runWithTypedKeys<T>(command: () => T, isDraft: Run['isDraft'], r
       const run = repeat({ names, interceptsObjects, hides })
       if (run.mentioned !== null) return run
       const name = names.find((one) => !unaligned.has(one) && !isAligned(run.lookups.get(one), probe.lookups.get(one)))
-      if (name === undefined) return run.prototypes.size === 0 || run.hasHiddenInObject ? run : probeAndRun(false)
+      if (name === undefined) return run.prototypes.size === 0 || run.hasHiddenInObject || misused.size > 0 ? run : probeAndRun(false)
       unaligned.add(name)
     }
   }
@@ -112,18 +111,6 @@ function runOnce<T>(command: () => T, isDraft: Run['isDraft'], plan: Plan): Fini
   return Object.assign(run, { result })
 }
 
-/** Runs are comparable only if they draw the same numbers: a command may pick a random player. New numbers are added to `randoms`. */
-function withRandoms<T>(randoms: number[], command: () => T): T {
-  const { random } = Math
-  let drawn = 0
-  Reflect.set(Math, 'random', () => (randoms[drawn++] ??= random()))
-  try {
-    return command()
-  } finally {
-    Reflect.set(Math, 'random', random)
-  }
-}
-
 /** Every key and value passes through this before the running command sees it. Aborts the run if a text mentions a new name. */
 export function screened<T>(value: T): T {
   const run = current
@@ -166,11 +153,11 @@ function recordLookup({ names, hides, isProbe, lookups }: Run, key: string): boo
 }
 
 /**
- * Detects a stored value that was computed from an inherited function, as by `counts[word] = (counts[word] ?? 0) + 1`. The input need not
- * mention that word: it may come from the app's own dictionary.
+ * Detects a stored value that was computed from an inherited function, as by `counts[word] = (counts[word] ?? 0) + 1`. A probe misses a word
+ * that comes from the app's own dictionary, or that the command picks at random.
  */
 export function noteStored(key: string, value: unknown): void {
-  if (current === null || !(key in ORDINARY) || current.names.includes(key)) return
+  if (current === null || !(key in ORDINARY) || (current.interceptsObjects && current.names.includes(key))) return
   if (typeof value === 'string' ? value.includes('[native code]') : typeof value === 'function' || Number.isNaN(value))
     current.misused = key
 }

@@ -185,8 +185,8 @@ export function genericParts<State extends object, Commands extends Record<strin
   return openRoom({ start, commands })
 }
 
-export async function genericValue<Value>(value: Value): Promise<void> {
-  const room = await openRoom({ start: { value, history: [value] }, commands: { set: (state, next: Value) => (state.value = next) } })
+export async function genericValue<Value>(value: Value, history: Value[]): Promise<void> {
+  const room = await openRoom({ start: { value, history }, commands: { set: (state, next: Value) => (state.value = next) } })
   void room.state.history.length
 }
 

@@ -95,15 +95,15 @@ test.each(NAMES)('the name %s is an ordinary key in upgrade, a timer and onPeopl
   expect(room.state).toEqual({ stored: [name], upgraded: entered, timed: entered, joined: entered, called: entered })
 })
 
-test('a randomly picked player named constructor is an ordinary key of a new object', async () => {
-  let draws = 0
-  const random = vi.spyOn(Math, 'random').mockImplementation(() => (draws++ % 4 === 3 ? 0.9 : 0))
-  onTestFinished(() => random.mockRestore())
-  const pick: UntypedCommand = (state, players) => Object.keys(enter((state.scores = {}), players[Math.floor(Math.random() * 2)]) as object)
-  const picked = []
-  for (let round = 0; round < 2; round++) picked.push(await inTestRoom(pick, (run) => run(['ada', 'constructor'])))
-  expect(picked).toEqual([['ada'], ['constructor']])
-  expect(Math.random).toBe(random)
+test('a randomly picked player named constructor gets a point in a new object, whatever each run of the command draws', async () => {
+  for (let draws = 0; draws < 64; draws++) {
+    let runs = 0
+    const pick: UntypedCommand = (state, players) => {
+      const [name, scores] = [players[(draws >> (runs++ % 6)) & 1], (state.scores = {} as Record<string, number>)]
+      return (scores[name] = (scores[name] ?? 0) + 1)
+    }
+    expect(await inTestRoom(pick, (run) => run(['ada', 'constructor']))).toBe(1)
+  }
 })
 
 const HOLDERS: Readonly<Record<string, UntypedCommand>> = {
