@@ -85,13 +85,15 @@ export class Admission {
     const admitted = inputs.map((input): Input => {
       const to = input.type === 'message' ? input.message.from : null
       const gaps = new Set<string>()
+      // Commands that run again keep their order across sessions (O5), so none may overtake one that has to wait.
+      let isBlocked = false
       const admitCommands = (commands: readonly Command[]): Command[] =>
         commands.flatMap((command) => {
           const { session, seq } = command.header
           let refusal = this.#check(stepSeqs, command, now)
           if (refusal === 'known') return []
           if (refusal === null) {
-            const entries = completing === undefined ? [command] : capacity > 0 ? this.#complete(command, completing) : []
+            const entries = completing === undefined ? [command] : capacity > 0 && !isBlocked ? this.#complete(command, completing) : []
             capacity -= entries.length
             if (entries.length > 0) {
               stepSeqs.set(session, seq)
@@ -100,6 +102,7 @@ export class Admission {
             }
             refusal = { session, seq, reason: 'busy', expected: seq }
           }
+          isBlocked ||= refusal.reason === 'busy'
           // Send one refusal per gap. The client resends everything from the gap for each refusal that it receives.
           if (refusal.reason !== 'gap' || !gaps.has(session)) refusals.push({ to, refusal })
           if (refusal.reason === 'gap') gaps.add(session)

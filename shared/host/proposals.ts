@@ -77,10 +77,16 @@ export class Proposals<R> {
     this.abandon(session)
     const last = Math.max(stored.last, appliedUpTo, before?.last ?? 0)
     const queue: SessionQueue = { ...newQueue(session), isFirst: isFirst || before?.isFirst === true, settled: stored.settled, last }
-    for (const [seq, waiting] of mergeCommands(stored, since, before)) if (seq > appliedUpTo) queue.waiting.set(seq, waiting)
-    if (queue.waiting.size === 0) return this.#store.drop(session)
+    const commands = [...mergeCommands(stored, since, before).values()].filter(({ seq }) => seq > appliedUpTo)
+    if (commands.length === 0) return this.#store.drop(session)
     // Commands that were never stored are lost. Fill all their numbers now, or the leader would ask for them one by one.
-    for (let seq = Math.max(queue.settled, appliedUpTo) + 1; seq < queue.last; seq++) if (!queue.waiting.has(seq)) this.#fill(queue, seq)
+    const known = new Set(commands.map(({ seq }) => seq))
+    for (let seq = Math.max(queue.settled, appliedUpTo) + 1; seq < queue.last; seq++) {
+      if (known.has(seq)) continue
+      commands.push({ session, seq, bytes: this.#skip, since: 0, sent: false, settle: null })
+      this.#store.put(session, seq, this.#skip)
+    }
+    for (const waiting of commands.toSorted((a, b) => a.seq - b.seq)) queue.waiting.set(waiting.seq, waiting)
     this.#older.push(queue)
     this.#hasUnsent = true
   }
@@ -91,7 +97,8 @@ export class Proposals<R> {
     const queues = [...before.#older, before.#own].filter(({ waiting }) => waiting.size > 0)
     // A restarted member also finds these sessions in the outbox, but without their callers. Replace those.
     for (const { session } of queues) this.abandon(session)
-    this.#older.push(...queues)
+    // Commands that were running again wait until their log has been compared with this cluster, which may lack earlier ones.
+    this.#older.push(...queues.map((queue) => (isRerun(queue) ? { ...queue, isFirst: false } : queue)))
     this.#hasUnsent = true
   }
 
@@ -159,15 +166,20 @@ export class Proposals<R> {
     const first = this.#older.filter(({ isFirst }) => isFirst)
     const queues = this.#older.length > 0 ? this.#older : [this.#own]
     const allowed = this.#isHeld || first.length > 0 ? first : queues
+    const isOrdered = allowed.some(isRerun)
     const commands: Command[] = []
     let inFlight = 0
-    for (const [queue, waitings] of inSendOrder(allowed)) {
+    let batchBytes = 0
+    for (const [queue, waitings] of isOrdered ? inLogOrder(allowed) : allowed.map((one) => [one, one.waiting.values()] as const)) {
       for (const waiting of waitings) {
-        if (++inFlight > LIMITS.proposalsInFlight) {
+        // The leader orders only the commands of one session. So an ordered batch waits for the one before it, and is resent whole.
+        const awaitsBatch = isOrdered && inFlight === 0 && waiting.sent
+        batchBytes += isOrdered ? waiting.bytes.length : 0
+        if (++inFlight > LIMITS.proposalsInFlight || awaitsBatch || batchBytes > LIMITS.appendBytes) {
           this.#hasUnsent = true
           return commands
         }
-        if (waiting.sent) continue
+        if (waiting.sent && !isOrdered) continue
         if (queue !== this.#own && early !== undefined && isHeldBack(waiting, early, now)) {
           this.#hasUnsent = true
           break
@@ -372,14 +384,17 @@ function mergeCommands(
   const all = new Map<number, WaitingCommand>()
   for (const { seq, command, place } of commands) all.set(seq, { session, seq, bytes: command, since, sent: false, settle: null, place })
   if (before === undefined) return all
-  for (const one of inOrder(before)) all.set(one.seq, { ...one, sent: false, place: all.get(one.seq)?.place })
+  for (const one of inOrder(before)) all.set(one.seq, { ...one, sent: false, place: all.get(one.seq)?.place ?? one.place })
   return new Map([...all].toSorted(([a], [b]) => a - b))
 }
 
-/** The commands of these queues in sending order: queue by queue, except that commands agreed in another cluster keep their log order. */
-function inSendOrder(queues: readonly SessionQueue[]): readonly (readonly [SessionQueue, Iterable<WaitingCommand>])[] {
-  if (!queues.some((queue) => queue.isFirst && inOrder(queue).some(({ place }) => place !== undefined)))
-    return queues.map((queue) => [queue, queue.waiting.values()])
+/** True if the queue has commands that were agreed in another cluster, and run again in their order there. */
+function isRerun(queue: SessionQueue): boolean {
+  return queue.isFirst && inOrder(queue).some(({ place }) => place !== undefined)
+}
+
+/** The commands of these queues in the order in which another cluster agreed on them. */
+function inLogOrder(queues: readonly SessionQueue[]): readonly (readonly [SessionQueue, Iterable<WaitingCommand>])[] {
   const placed = queues.flatMap((queue) => {
     let next = Infinity
     // A command without an index in the old log goes right before the next one that has one.

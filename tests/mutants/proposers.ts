@@ -99,7 +99,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'commands that an older session had applied are sent again as new ones',
     'ours',
-    proposals('if (seq > appliedUpTo) queue.waiting.set', 'if (seq > 0) queue.waiting.set', 'takeOver'),
+    proposals('seq > appliedUpTo', 'seq > 0', 'takeOver'),
   ),
   mutant(
     'an edit goes out before the item that it changes is here',
@@ -115,7 +115,7 @@ export const PROPOSERS: readonly Mutant[] = [
   mutant(
     'the number of commands in flight has no limit',
     'ours',
-    proposals('if (++inFlight > LIMITS.proposalsInFlight)', 'if (++inFlight > Infinity)', 'due'),
+    proposals('++inFlight > LIMITS.proposalsInFlight', '++inFlight > Infinity', 'due'),
   ),
   mutant(
     'a result is reported for any number',
