@@ -1,11 +1,14 @@
-/** Connects the app's `onChangedAnswer` to a member's answer tracker. */
+/** Tells the app what reconciliation has changed or lost, through `onChangedAnswer` and `onLostChanges`. */
 import { AnswerTracker, type AnswerTrackerOptions } from '../../shared/room/answer-tracker.ts'
 import { errorOf } from '../../shared/room/errors.ts'
+import type { Loss } from '../../shared/room/fork.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
+import type { Rules } from '../../shared/room/rules.ts'
 import type { UntypedRoomOptions } from './options.ts'
 
 export interface AnswerListener {
   readonly onChangedAnswer?: UntypedRoomOptions['onChangedAnswer']
+  readonly onLostChanges?: UntypedRoomOptions['onLostChanges']
 }
 
 /** Calls the listener in a microtask, so that it runs outside the node's step, and its exceptions are uncaught errors of the app. */
@@ -13,6 +16,13 @@ export function trackAnswers(member: AnswerTrackerOptions, listener: AnswerListe
   return new AnswerTracker(member, ({ name, argument }, before, after) =>
     queueMicrotask(() => listener.onChangedAnswer?.({ command: name, argument, before: outcomeOf(before), after: outcomeOf(after) })),
   )
+}
+
+/** Discarded tasks are not logged, because nearly every merge of an app with `onPeople` has some. */
+export function reportLoss(listener: AnswerListener & Pick<Rules, 'report'>, loss: Loss): void {
+  if (loss.commands > 0)
+    listener.report?.(`Two sides of the room met, and commands that were too old to run again are lost: ${loss.commands}.`)
+  if (loss.commands + loss.tasks > 0) queueMicrotask(() => listener.onLostChanges?.(loss))
 }
 
 const outcomeOf = (answer: RoomAnswer): PromiseSettledResult<unknown> =>

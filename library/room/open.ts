@@ -12,7 +12,7 @@ import { RoomClock } from '../../shared/room/room-clock.ts'
 import { Scheduler } from '../../shared/room/scheduler.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
-import { trackAnswers, type AnswerListener } from './changed-answer.ts'
+import { reportLoss, trackAnswers, type AnswerListener } from './changed-answer.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
@@ -60,8 +60,8 @@ export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOpt
 
 /** The options that a hot reload replaces. */
 function rulesOf(options: UntypedRoomOptions): Omit<Rules, 'wall'> & AnswerListener {
-  const { version = 1, commands, upgrade, timers, onPeople, onChangedAnswer } = options
-  return { version, commands, upgrade, timers: timers as Rules['timers'], onPeople, onChangedAnswer }
+  const { version = 1, commands, upgrade, timers, onPeople, onChangedAnswer, onLostChanges } = options
+  return { version, commands, upgrade, timers: timers as Rules['timers'], onPeople, onChangedAnswer, onLostChanges }
 }
 
 /** The record of what timers and `onPeople` have done needs room format 2. Saying so at once lets such a tab take over from an older build. */
@@ -206,7 +206,11 @@ export class RoomMember {
         changed?.()
       }
       const options = { ...given, handleClockFrame: this.#scheduler.handleClockFrame }
-      return new ClusterClient(options, roomRecoveryStrategy(replication, rules, this.#me), { changed: notify }).begin()
+      const strategy = roomRecoveryStrategy(replication, rules, this.#me, (loss, isLost) => {
+        this.#answers?.handleLoss(isLost)
+        reportLoss(rules, loss)
+      })
+      return new ClusterClient(options, strategy, { changed: notify }).begin()
     }))
   }
 

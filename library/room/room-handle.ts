@@ -155,6 +155,8 @@ export class RoomHandle {
     this.#isUpgrading = true
     void client.submit(packCall({ name: '', argument: null, by: me, version: rules.version })).then(([isRefused, why]) => {
       if (isRefused === 1) throwAsync(new Error(`The state could not be upgraded to version ${rules.version}: ${why}`))
+      // A fast-forward may bring back a state of the older version.
+      else this.#isUpgrading = false
     })
   }
 }

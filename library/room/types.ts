@@ -69,6 +69,16 @@ export interface RoomOptions<
    * received. TypeScript infers its parameter only if it is written after `commands`.
    */
   readonly onChangedAnswer?: (change: ChangedAnswer<NoInfer<Commands>>) => void
+  /**
+   * Called when this member merges a side of the room, after `goOn` or a restored backup, and some of that side's changes cannot be kept.
+   * Several members may report the same loss.
+   */
+  readonly onLostChanges?: (lost: {
+    /** How many commands were too old to run again. */
+    readonly commands: number
+    /** How many runs of timers and `onPeople` were discarded. */
+    readonly tasks: number
+  }) => void
   /** Opens the room as a separate person with separate storage, so that one browser can hold several players. Any non-empty name. */
   readonly as?: string
   /**

@@ -65,7 +65,7 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
     const stateNow = (): unknown => (replica.isOutdated ? undefined : replica.agreed)
     replica.apply = (entry, batch) => {
       const [before, applied, after] = [stateNow(), apply(entry, batch), stateNow()]
-      const call = applied === null || applied.isRepeated ? undefined : replica.history.records.at(-1)
+      const call = applied === null || applied.isRepeated ? undefined : replica.history.newest
       if (applied === null || call?.session !== applied.session || call.seq !== applied.seq) return applied
       if (call.name === '' && before === after) return applied
       const [isRefused, result] = applied.result

@@ -15,6 +15,8 @@ export interface ReplicaSettings {
   readonly levels: Levels
   /** Lists only: see `OnDemand`. If absent, the level rises as soon as all members support it. */
   readonly eagerLevel?: number
+  /** Rooms only: how many commands the history holds, if not `LIMITS.roomTail`. */
+  readonly historyLength?: number | undefined
   /** See `REPLICA` in limits.ts. */
   readonly checksumEvery: number
   /** Limits of the session table. They are part of the level, so all members use the same. */

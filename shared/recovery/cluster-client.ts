@@ -24,8 +24,8 @@ import {
   hasCopy,
   holderOf,
 } from './cluster-choice.ts'
-import { createNextCluster } from './new-cluster.ts'
-import { logOf } from '../supervisor/stored-log.ts'
+import { createClusterFromLog, createNextCluster } from './new-cluster.ts'
+import { logOf, type StoredLog } from '../supervisor/stored-log.ts'
 import type { RecoveryStrategy } from './strategy.ts'
 import type { StorageError } from '../supervisor/storage-errors.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
@@ -217,6 +217,15 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     return cluster !== null
   }
 
+  async #fastForward(from: NodeSupervisor<R, M>, log: StoredLog, cluster: ClusterId): Promise<void> {
+    if (this.#isBusy || this.#hasLeft || from !== this.#supervisor) return
+    this.#isBusy = true
+    const place = { cluster, epoch: this.#epoch + 1 }
+    const isStored = await createClusterFromLog(this.#options, () => this.#strategy.empty(), log, place).catch(() => false)
+    this.#isBusy = false
+    if (isStored) this.#switchTo(cluster)
+  }
+
   /** True if no leader is in sight. With a connected majority, an election first gets time to succeed. */
   get #isStuck(): boolean {
     const { main } = this.host
@@ -318,7 +327,10 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   /** `left`: the logs of the nodes that this tab hosted in the previous cluster. */
   #enter(options: SupervisorOptions, supervisor: NodeSupervisor<R, M>, left: ReadonlyMap<NodeId, LeftLog> = new Map()): void {
     this.#supervisor = supervisor
-    this.#reconciler = new Reconciler(options, supervisor, this.#strategy, left, (stored) => this.#events.stored?.(stored))
+    this.#reconciler = new Reconciler(options, supervisor, this.#strategy, left, {
+      stored: (records) => this.#events.stored?.(records),
+      fastForward: (log, cluster) => this.#fastForward(supervisor, log, cluster),
+    })
   }
 
   #replicaSetup(): ReplicaSetup<R, M> {

@@ -75,7 +75,7 @@ async function createClusterFromNode(options: SupervisorOptions, empty: CreateRe
  * Seeds a cluster with the whole log, committed or not, because no remaining member may know what was committed. False if the log is empty,
  * or if this build cannot apply it.
  */
-async function createClusterFromLog(
+export async function createClusterFromLog(
   options: SupervisorOptions,
   empty: CreateReplica,
   log: StoredLog,

@@ -1,6 +1,6 @@
 /**
  * Merges this browser's logs from previous clusters into the current one. Commands that the current cluster lacks are proposed
- * (`RecoveryStrategy.missingCommands`), and then the old nodes are deleted.
+ * (`RecoveryStrategy.missingCommands`), and then the old nodes are deleted. A log that supersedes the current cluster replaces it instead.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
 import { hasKnownLeader } from '../host/hosted-nodes.ts'
@@ -11,6 +11,7 @@ import { configurationOf } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index } from '../raft/types.ts'
 import { sessionCreatedAt, ownerFor, sessionName } from '../replica/session-name.ts'
+import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { HeldLocks, nodeLock } from '../supervisor/held-locks.ts'
 import { replayLog, configurationIn, readJournal, storedLog } from '../supervisor/stored-log.ts'
@@ -20,6 +21,7 @@ import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
+import { nextClusterId } from './new-cluster.ts'
 import { forgetNode, markAsMerged } from './node-records.ts'
 import { baseLevel } from '../replica/levels.ts'
 
@@ -32,6 +34,8 @@ const RETAIN_MS: Millis = 60_000
 const LOCK_TIMEOUT_MS: Millis = 1_000
 /** Scan interval while there is nothing to merge. Another tab may leave a log behind. */
 const SCAN_INTERVAL_MS: Millis = 5_000
+/** How long a guest waits for a member with storage to fast-forward, and how long while such a member is still in another cluster. */
+const GUEST_WAIT_MS = { least: 5_000, most: 30_000 } as const
 
 /** The log of a node that this tab hosted, as it was when the tab left it. */
 export interface LeftLog extends StoredLog {
@@ -47,6 +51,13 @@ interface PreviousLog<M> extends Copy<M> {
   merged: { readonly at: Millis; readonly index: Index; readonly level: number } | null
 }
 
+export interface ReconcilerOwner {
+  /** Called with this browser's records whenever they are read. */
+  stored(records: readonly NodeRecord[]): void
+  /** Continues from this log in a new cluster. If that cannot be stored now, the reconciler asks again. */
+  fastForward(log: StoredLog, cluster: ClusterId): Promise<void>
+}
+
 export class Reconciler<R, M extends HostedReplica<R>> {
   readonly #options: SupervisorOptions
   readonly #supervisor: NodeSupervisor<R, M>
@@ -55,8 +66,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   readonly #held: HeldLocks
   /** The logs of nodes that this tab hosted before. The disk may not have all of them yet, and a guest's are never stored. */
   readonly #left: ReadonlyMap<NodeId, LeftLog>
-  /** Called with this browser's records whenever they are read. */
-  readonly #onRecords: (records: readonly NodeRecord[]) => void
+  readonly #owner: ReconcilerOwner
   readonly #copies = new Map<NodeId, PreviousLog<M>>()
   /** Nodes whose logs cannot be read now, for example because a newer build wrote them. They are skipped until the next page load. */
   readonly #skipped = new Set<NodeId>()
@@ -73,13 +83,13 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     supervisor: NodeSupervisor<R, M>,
     strategy: RecoveryStrategy<R, M>,
     left: ReadonlyMap<NodeId, LeftLog>,
-    stored: (records: readonly NodeRecord[]) => void,
+    owner: ReconcilerOwner,
   ) {
     this.#options = options
     this.#supervisor = supervisor
     this.#strategy = strategy
     this.#left = left
-    this.#onRecords = stored
+    this.#owner = owner
     this.#held = new HeldLocks(options.locks)
     this.#enteredAt = options.clock.now()
   }
@@ -122,7 +132,13 @@ export class Reconciler<R, M extends HostedReplica<R>> {
         const caughtUp = host.reads.linearizable(() => null)
         host.propose()
         await caughtUp
-        for (const [node, copy] of this.#copies) if (copy.merged === null && !this.#isInFlight(copy)) await this.#proposeMissing(node, copy)
+        const fastForward = this.#fastForward(copies)
+        if (fastForward !== null) return await fastForward
+        for (const [node, copy] of this.#copies) {
+          // Commands that run again must keep their order, so the logs of a room take turns.
+          const isBusy = (replica.hasHistory ? copies : [copy]).some((one) => this.#isInFlight(one))
+          if (copy.merged === null && !isBusy) await this.#proposeMissing(node, copy)
+        }
         host.propose()
       }
       this.#scannedAt = clock.now()
@@ -134,6 +150,25 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     } finally {
       this.#isScanning = false
     }
+  }
+
+  /**
+   * Seeds a new cluster with a log that supersedes the current cluster (O19). Its id is lower, so the tabs of every build follow, and merge
+   * whatever they have agreed on meanwhile. Null if the logs are to be merged into the current cluster now.
+   */
+  #fastForward(copies: readonly PreviousLog<M>[]): Promise<void> | null {
+    const { host, replica } = this.#supervisor
+    const { clock } = this.#options
+    if (host.cluster === null || copies.some((copy) => this.#isInFlight(copy))) return null
+    const newer = copies.find((copy) => copy.merged === null && this.#strategy.supersedes?.(copy, replica) === true)
+    if (newer === undefined) return null
+    if (this.#held.locks === null) {
+      const isAwaited = host.routes.peers.some(({ hello }) => hello.votes && hello.cluster !== host.cluster)
+      return clock.now() - this.#enteredAt < (isAwaited ? GUEST_WAIT_MS.most : GUEST_WAIT_MS.least) ? Promise.resolve() : null
+    }
+    const cluster = nextClusterId(host.cluster, false, () => clock.random())
+    // Ids end at zero.
+    return cluster < host.cluster ? this.#owner.fastForward(newer.log, cluster) : null
   }
 
   /** An older build holds the cluster below the level that supports unions. A tab with nothing to merge need not wait for that level. */
@@ -209,7 +244,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { hosted } = this.#supervisor.host
     const isKnown = (node: NodeId): boolean => this.#copies.has(node) || this.#skipped.has(node) || hosted.some(({ id }) => id === node)
     const stored = await registry.nodes(room)
-    this.#onRecords(stored)
+    this.#owner.stored(stored)
     const records = stored.filter((record) => this.#needsMerge(record) && !isKnown(record.node))
     for (const record of records) {
       const isOwn = this.#left.has(record.node)

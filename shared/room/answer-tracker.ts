@@ -11,6 +11,8 @@ import type { RoomReplica } from './room-replica.ts'
 /** The size limit of the remembered commands and answers. The oldest are forgotten first. */
 export const TRACKED_BYTES = 4 * 1024 * 1024
 
+const DROPPED: RoomAnswer = [1, 'This command was lost when two sides of the room met: it was too old to run again.', { code: 'lost' }]
+
 export interface AnswerSource {
   readonly currentReplica: RoomReplica
   readonly isMoving: boolean
@@ -26,10 +28,12 @@ export type ReportChange = (call: RoomCall, before: RoomAnswer, after: RoomAnswe
 
 interface Tracked {
   /** The number under which the command runs if its own was filled (O8), and its own. */
-  readonly numbers: readonly CommandNumber[]
+  readonly numbers: readonly [retry: CommandNumber, own: CommandNumber]
   readonly bytes: Uint8Array
   /** What the caller was last told. Packed, because the caller may modify its copy. */
   answer: Uint8Array
+  /** A filler may have taken its number, so the session table's result is not the command's. */
+  isLost?: true
 }
 
 export class AnswerTracker {
@@ -54,7 +58,7 @@ export class AnswerTracker {
   async submit(bytes: Uint8Array): Promise<RoomAnswer> {
     const { session, seq, result } = this.#options.client.enqueue(bytes)!
     const agreed = await result
-    const numbers = [retryOf({ session, seq }), { session, seq }]
+    const numbers = [retryOf({ session, seq }), { session, seq }] as const
     const ids = numbers.map(idOf)
     const { records } = this.#options.client.currentReplica.history
     const answer = records.findLast((record) => ids.includes(record.id))?.answer ?? pack(agreed)
@@ -77,13 +81,21 @@ export class AnswerTracker {
     }
   }
 
+  /** Changes the answer of each lost command to an error, which the next `check` reports. */
+  handleLoss(isLost: (command: CommandNumber) => boolean): void {
+    for (const tracked of this.#tracked.filter(({ numbers }) => isLost(numbers[1]))) {
+      tracked.isLost = true
+      this.#latest.set(tracked, pack(DROPPED))
+    }
+  }
+
   #readHistory(replica: RoomReplica): void {
     const { records } = replica.history
     if (records !== this.#records) this.#readSessionTable(replica)
     const from = this.#lastRecord === undefined ? 0 : records.lastIndexOf(this.#lastRecord) + 1
     for (const { id, session, seq, name, answer } of records.slice(from)) {
       const tracked = this.#byId.get(id)
-      if (tracked === undefined) continue
+      if (tracked === undefined || (tracked.isLost && name === '')) continue
       // Inserting again puts the reports in the order of the log.
       this.#latest.delete(tracked)
       // The session table may have an answer that the history has dropped. A filler's result there is not the command's.
@@ -99,7 +111,7 @@ export class AnswerTracker {
   #readSessionTable(replica: RoomReplica): void {
     for (const tracked of this.#tracked) {
       const result = tracked.numbers.map(({ session, seq }) => replica.resultOf(session, seq)).find((one) => one !== null)
-      if (result !== undefined) this.#latest.set(tracked, pack(result))
+      if (result !== undefined && !tracked.isLost) this.#latest.set(tracked, pack(result))
     }
   }
 

@@ -6,6 +6,7 @@ import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
 import type { Logged, RoomCall } from './payload.ts'
+import { isTaskSession } from './task-session.ts'
 
 /** The history's size limit. Every joining member downloads the history, so large commands shorten it. */
 export const HISTORY_BYTES = 1024 * 1024
@@ -40,6 +41,17 @@ export class CommandHistory implements MachineHistory {
   #answerBytes = 0
   /** How many of the oldest records have had their answer dropped. */
   #dropped = 0
+  #newest: HistoryRecord | undefined
+  readonly #lengthMax: number
+
+  constructor(lengthMax: number = LIMITS.roomTail) {
+    this.#lengthMax = lengthMax
+  }
+
+  /** The command that was added last, even if it ran a timer or `onPeople`, which `records` leaves out. */
+  get newest(): HistoryRecord | undefined {
+    return this.#newest
+  }
 
   /** Oldest first. The same array until a snapshot is restored. */
   get records(): readonly HistoryRecord[] {
@@ -90,12 +102,14 @@ export class CommandHistory implements MachineHistory {
 
   #push(added: Omit<HistoryRecord, 'id'>): void {
     const recorded = { ...added, id: idOf(added) }
+    this.#newest = recorded
+    if (isTaskSession(added.session)) return
     // It would displace all other answers, and then be dropped itself.
     if (recorded.answer !== undefined && recorded.answer.length > ANSWER_BYTES) recorded.answer = undefined
     this.#recorded.push(recorded)
     this.#bytes += sizeOf(recorded)
     this.#answerBytes += recorded.answer?.length ?? 0
-    while (this.#recorded.length > LIMITS.roomTail || this.#bytes > HISTORY_BYTES) {
+    while (this.#recorded.length > this.#lengthMax || this.#bytes > HISTORY_BYTES) {
       if (this.#dropped === 0) this.#dropAnswer()
       this.#dropped--
       this.#bytes -= sizeOf(this.#recorded.shift()!)

@@ -6,6 +6,7 @@ import { pack } from '../wire/msgpack.ts'
 import { idOf, type CommandNumber, type NumberedCall } from './history.ts'
 import { readCall } from './payload.ts'
 import type { RoomReplica } from './room-replica.ts'
+import { isTaskSession } from './task-session.ts'
 
 const RETRY = '_retry-'
 
@@ -15,7 +16,7 @@ const RETRY = '_retry-'
  */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
   const calls = callsIn(copy)
-  const filled = new Set(now.history.calls.filter(isFiller).map(idOf))
+  const filled = new Set(now.history.records.filter(isFiller).map(idOf))
   return [...calls.values()].flatMap((numbered) => {
     // A retry is represented by the filler that took its original number, because `now` may have the command under that number.
     if (isRetry(numbered.session)) return []
@@ -40,10 +41,10 @@ export function retryOf({ session, seq }: CommandNumber): CommandNumber {
 }
 
 /** The history and the log end with the same command, and either may reach further back. */
-function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, NumberedCall> {
+export function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, NumberedCall> {
   const logged = new Map<string, NumberedCall>()
   for (const { body } of log.entries) {
-    if (body.type !== 'command') continue
+    if (body.type !== 'command' || isTaskSession(body.command.header.session)) continue
     const { session, seq } = body.command.header
     const given = readCall(body.command.bytes)
     if (given !== null) logged.set(idOf({ session, seq }), { ...given, session, seq })
@@ -52,4 +53,5 @@ function callsIn({ log, replica }: Copy<RoomReplica>): ReadonlyMap<string, Numbe
   return new Map([...earlier, ...logged])
 }
 
-const isFiller = ({ name }: NumberedCall): boolean => name === ''
+/** True for the room's own commands, which do nothing of the app's when they run again. */
+export const isFiller = ({ name }: NumberedCall): boolean => name === ''

@@ -26,9 +26,13 @@ export const LOST: RoomAnswer = [1, 'Nobody knows whether this command was run: 
 
 export class PatchMachine implements StateMachine<RoomAnswer> {
   position: RoomPosition = { value: NOTHING, parts: [] }
-  readonly history = new CommandHistory()
+  readonly history: CommandHistory
   /** Caches the values before and after each command that this tab has completed but not yet applied. */
   readonly #ahead = new WeakMap<Uint8Array, { readonly from: RoomValue; readonly to: RoomValue; readonly completed: Uint8Array }>()
+
+  constructor(historyLength?: number) {
+    this.history = new CommandHistory(historyLength)
+  }
 
   get kept(): RoomValue {
     return this.position.value

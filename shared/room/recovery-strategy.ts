@@ -1,20 +1,31 @@
 /**
  * The recovery strategy for rooms. Commands that another cluster agreed on and this one never saw are run again under their original
- * sessions and sequence numbers, so each runs once however many tabs submit it.
+ * sessions and sequence numbers, so each runs once however many tabs submit it. If this cluster has no commands of its own, the other's
+ * state replaces it instead.
  */
 import type { RecoveryStrategy } from '../recovery/strategy.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
 import { sessionCreatedAt } from '../replica/session-name.ts'
-import type { NumberedCall } from './history.ts'
+import { lossOf, lostIn, supersedes, type Loss } from './fork.ts'
+import type { CommandNumber, NumberedCall } from './history.ts'
 import { isRetry, missingCommands } from './missing-commands.ts'
 import { RoomReplica, type Rules } from './room-replica.ts'
 import { packCall, readCall, type RoomAnswer } from './payload.ts'
 
+/** Called once for each log that is merged, even if nothing of it is lost. `isLost` is valid only during the call. */
+export type ReportLoss = (loss: Loss, isLost: (command: CommandNumber) => boolean) => void
+
 /** `by` is this tab's person id, used for the room's internal commands. */
-export function roomRecoveryStrategy(replication: ReplicaSettings, rules: Rules, by: string): RecoveryStrategy<RoomAnswer, RoomReplica> {
+export function roomRecoveryStrategy(
+  replication: ReplicaSettings,
+  rules: Rules,
+  by: string,
+  reportLoss?: ReportLoss,
+): RecoveryStrategy<RoomAnswer, RoomReplica> {
   const empty = (): RoomReplica => new RoomReplica(replication, rules)
   const internalCommand = (argument: number | null): Uint8Array => packCall({ name: '', argument, by, version: rules.version })
+  const reported = new Set<string>()
   return {
     empty,
     content: () => ({
@@ -24,9 +35,13 @@ export function roomRecoveryStrategy(replication: ReplicaSettings, rules: Rules,
       labelOf: (bytes) => readCall(bytes)?.name ?? '',
     }),
     advanceTimeCommand: internalCommand,
-    hasAll: (now, copy) => missingCommands(copy, now).length === 0,
-    async missingCommands({ log, replica, supervisor, newSession, bindToCluster }) {
-      const unseen = bySession(missingCommands({ log, replica }, supervisor.replica), supervisor.replica)
+    hasAll: (now, copy) => missingCommands(copy, now).length === 0 && !supersedes(copy, now),
+    supersedes,
+    async missingCommands({ node, log, replica, supervisor, newSession, bindToCluster }) {
+      const copy = { log, replica }
+      if (!reported.has(node)) reportLoss?.(lossOf(copy, supervisor.replica), lostIn(copy, supervisor.replica))
+      reported.add(node)
+      const unseen = bySession(missingCommands(copy, supervisor.replica), supervisor.replica)
       for (const { session } of unseen) if (isRetry(session)) bindToCluster(session)
       const latest = Math.max(0, ...unseen.map(({ session }) => sessionCreatedAt(session)))
       if (latest <= supervisor.replica.time) return unseen

@@ -45,7 +45,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   #upgrade: Upgrade | null = null
 
   constructor(settings: ReplicaSettings, rules: Rules) {
-    const machine = new PatchMachine()
+    const machine = new PatchMachine(settings.historyLength)
     super(machine, settings)
     this.#machine = machine
     this.#rules = rules

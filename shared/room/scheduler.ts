@@ -1,21 +1,22 @@
 /** Makes a room act by itself: while this tab leads, it submits a command whenever a timer or `onPeople` is due (O13, O14). */
-import type { HostContext } from '../host/host-context.ts'
+import type { Host } from '../host/host.ts'
 import type { Millis, TabId } from '../host/ports.ts'
+import { ownerOf } from '../replica/session-name.ts'
 import { ClockSync } from './clock-sync.ts'
 import { PeopleTracker } from './people-tracker.ts'
 import type { RoomClock } from './room-clock.ts'
 import type { RoomReplica } from './room-replica.ts'
 import type { ListedPerson, Rules } from './rules.ts'
 import { dueCommand, handledIn, nextTask } from './schedule.ts'
+import { taskSession } from './task-session.ts'
 
 export interface SchedulerClient {
-  readonly host: HostContext
+  readonly host: Host
   readonly replica: RoomReplica
   readonly isMoving: boolean
-  submit(bytes: Uint8Array): Promise<unknown>
 }
 
-/** The pause after a command that changed nothing, so that a task which cannot be recorded does not keep the room busy. */
+/** The pause after a command that was lost or changed nothing, so that a task which cannot be recorded does not keep the room busy. */
 const RETRY_AFTER: Millis = 1_000
 
 export class Scheduler {
@@ -26,8 +27,10 @@ export class Scheduler {
   #running: { readonly client: () => SchedulerClient; readonly rules: Rules } | null = null
   #cancelWake: (() => void) | null = null
   #isUpdateQueued = false
-  #isSubmitting = false
-  #last: { readonly value: unknown; readonly at: Millis } | null = null
+  /** When the last command was proposed, and in which circumstances. */
+  #last: { readonly value: unknown; readonly level: number; readonly term: number; readonly at: Millis } | null = null
+  /** Each cluster gets a session of its own, so that a number means the same run everywhere. */
+  readonly #sessions = new WeakMap<RoomReplica, string>()
 
   constructor(clock: RoomClock) {
     this.#clock = clock
@@ -86,18 +89,25 @@ export class Scheduler {
     if (client.isMoving || replica.lastApplied === 0 || replica.stop !== null || replica.isOutdated) return
     const [now, value] = [clock.now(), replica.completing.applied().value]
     const dueAt = nextTask(rules, value[0], handledIn(value))?.at ?? Infinity
-    if (this.#isSubmitting || !host.hosted.some(({ role }) => role.name === 'leader')) return
-    const at = Math.max(now + dueAt - roomTime, this.#last?.value === value ? this.#last.at + RETRY_AFTER : now)
-    if (at > now) {
-      const wakeAt = Math.min(at, this.#people.wakeAt)
-      if (wakeAt < Infinity) this.#cancelWake = clock.wake(wakeAt, () => this.#update())
-      return
-    }
-    this.#isSubmitting = true
-    this.#last = { value, at: now }
-    void client.submit(dueCommand(rules.version)).then(() => {
-      this.#isSubmitting = false
-      this.changed()
-    })
+    const term = host.hosted.find(({ role }) => role.name === 'leader')?.currentTerm
+    if (term === undefined) return
+    const [last, { level }] = [this.#last, replica]
+    const isRetry = last?.value === value && last.level === level && last.term === term
+    const at = Math.max(now + dueAt - roomTime, isRetry ? last.at + RETRY_AFTER : now)
+    const wakeAt = at > now ? Math.min(at, this.#people.wakeAt) : now + RETRY_AFTER
+    if (wakeAt < Infinity) this.#cancelWake = clock.wake(wakeAt, () => this.#update())
+    if (at > now) return
+    this.#last = { value, level, term, at: now }
+    this.#propose(client, dueCommand(rules.version))
+  }
+
+  /** While a command is in flight, the next gets the same number, and the leader drops it as a duplicate. */
+  #propose({ host, replica }: SchedulerClient, bytes: Uint8Array): void {
+    let session = this.#sessions.get(replica)
+    if (session === undefined || replica.isStale(session))
+      session = taskSession(replica.time, ownerOf(host.options.proposals.session).slice(-16))
+    this.#sessions.set(replica, session)
+    const settled = replica.lastSeq(session)
+    host.proposeOnce({ header: { session, seq: settled + 1, settled }, bytes })
   }
 }

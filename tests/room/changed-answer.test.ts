@@ -14,6 +14,7 @@ interface Seats {
 
 const start: Seats = { seats: {} }
 const commands = {
+  measure: (_: Seats, text: string): number => text.length,
   take(state: Seats, [seat, name]: readonly [string, string]): string {
     const owner = state.seats[seat]
     if (owner !== undefined) throw Object.assign(new Error('That seat is taken.'), { name: 'SeatTaken', owner, seats: state.seats })
@@ -24,6 +25,7 @@ const commands = {
 interface Member {
   readonly room: Room<Seats, typeof commands, object>
   readonly client: RoomClient
+  readonly onLostChanges: () => void
   /** Each reported change, and the seats that the room showed at that moment. */
   readonly reports: (readonly [ChangedAnswer<typeof commands>, Seats['seats']])[]
 }
@@ -40,25 +42,26 @@ async function openMember(rooms: Rooms, browser: Machine, name: string): Promise
   let [ids, client] = [0, null as RoomClient | null]
   const ports = { ...browser.options(name), clock, transport: net.open(name), randomId: () => `${name}-${++ids}` }
   const open: RoomEnvironment['open'] = async ({ replication }, begin) => {
-    client = await begin({ ...ports, replication })
+    client = await begin({ ...ports, replication, settings: { ...ports.settings, logTail: 0 } })
     return { room: ports.room, client, leave: async () => {} }
   }
   const reports: Member['reports'] = []
   const onChangedAnswer = (change: ChangedAnswer<typeof commands>): void => void reports.push([change, room.state.seats])
-  const options = { start, commands, onChangedAnswer } as unknown as UntypedRoomOptions
+  const onLostChanges = vi.fn<() => void>()
+  const options = { start, commands, onChangedAnswer, onLostChanges } as unknown as UntypedRoomOptions
   const opening = openRoomIn(
     { ports, notes: new Map(), server: '', secret: createSecret(new Uint8Array(16)), linkTo: () => '', open },
     options,
   )
   const room = (await settle(rooms, opening)) as unknown as Member['room']
-  return { room, client: client!, reports }
+  return { room, client: client!, reports, onLostChanges }
 }
 
 async function openBoth(): Promise<{ readonly rooms: Rooms; readonly ann: Member; readonly ben: Member }> {
   // There is no signaling server, of which `openRoom` warns.
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   onTestFinished(() => warn.mockRestore())
-  const rooms = await Rooms.begin(start, { commands })
+  const rooms = await Rooms.begin(start, { commands }, { cluster: '8'.padEnd(32, '0') })
   const [ann, ben] = [await openMember(rooms, rooms.first, 'ann'), await openMember(rooms, new Machine(), 'ben')]
   await rooms.until(() => ben.client.status.voters.length === 2 && ann.client.status.role === 'leader')
   return { rooms, ann, ben }
@@ -92,4 +95,25 @@ test('O10: when both sides got the same seat after goOn, the one that loses it i
   const after = { status: 'rejected', reason: expect.objectContaining({ name: 'SeatTaken', owner: seats['1'] }) }
   expect(loser.reports).toEqual([[{ command: 'take', argument: ['1', name], before: { status: 'fulfilled', value: name }, after }, seats]])
   expect(winner.reports).toEqual([])
+  expect(loser.onLostChanges).not.toHaveBeenCalled()
+})
+
+test('O20: commands that are too old to run again are reported to their caller, to onLostChanges and on the console', async () => {
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => error.mockRestore())
+  const { rooms, ann, ben } = await openBoth()
+  ben.client.host.options.transport.cut(['ann'])
+  await rooms.until(() => ben.client.canForceNewCluster)
+  await settle(rooms, ben.room.goOn())
+  await settle(rooms, ben.room.do.take(['1', 'Ben']))
+  await settle(rooms, ann.room.do.take(['2', 'Ann']))
+  // The history holds 65 of these.
+  await settle(rooms, Promise.all(Array.from({ length: 67 }, () => ann.room.do.measure('x'.repeat(16_000)))))
+  ben.client.host.options.transport.heal()
+  await rooms.until(() => ann.reports.length > 0)
+  const lost = { status: 'rejected', reason: expect.objectContaining({ code: 'lost' }) }
+  expect(ann.reports.map(([{ command, after }]) => [command, after])).toEqual(['take', 'measure', 'measure'].map((name) => [name, lost]))
+  expect(ann.room.state.seats).toEqual({ 1: 'Ben' })
+  expect(ann.onLostChanges).toHaveBeenCalledExactlyOnceWith({ commands: 3, tasks: 0 })
+  expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('are lost: 3'))
 })

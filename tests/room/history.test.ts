@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import type { Copy } from '../../shared/recovery/strategy.ts'
 import { LIMITS, REPLICA } from '../../shared/limits.ts'
 import type { Entry } from '../../shared/raft/types.ts'
+import { sessionName } from '../../shared/replica/session-name.ts'
 import { plain } from '../../shared/room/draft.ts'
+import { lossOf, lostIn, supersedes } from '../../shared/room/fork.ts'
 import { HISTORY_BYTES, type NumberedCall } from '../../shared/room/history.ts'
 import { missingCommands } from '../../shared/room/missing-commands.ts'
 import { packCall } from '../../shared/room/payload.ts'
@@ -112,4 +114,43 @@ test('O8: a command retried after a filler counts as the original in a third clu
   run(room, missingCommands(stateOnly(roomAfter(...calls)), room))
   expect(missingCommands(stateOnly(room), roomAfter(...calls))).toEqual([])
   expect(missingCommands(stateOnly(room), roomAfter())).toEqual(calls)
+})
+
+test('O20: commands that the history lacks count as lost, and keep their side from being replaced', () => {
+  const calls = [1, 2, 3, 4].map((seq) => callOf('ann', seq, seq))
+  const copy = stateOnly(roomAfter(...calls.slice(0, 3)), { history: null })
+  run(copy.replica, calls.slice(3))
+  const other = roomAfter(calls[0]!, callOf('ben', 1, 'other'))
+  expect(lossOf(copy, other)).toEqual({ commands: 2, tasks: 0 })
+  expect(calls.map(lostIn(copy, other))).toEqual([false, true, true, false])
+  expect(supersedes(stateOnly(other), stateOnly(copy.replica, { history: null }).replica)).toBe(false)
+})
+
+test("O19: ticks that a leader of 0.4.0 numbered in its page's session are not commands of the app", () => {
+  const [idle, played] = [roomAfter(callOf('ben', 1, 'due', '')), roomAfter(callOf('ann', 1, 'one'))]
+  expect([supersedes(stateOnly(played), idle), supersedes(stateOnly(idle), played)]).toEqual([true, false])
+  expect(lossOf(stateOnly(idle), played)).toEqual({ commands: 0, tasks: 1 })
+})
+
+/** A room without a history. Each pair is a day of log time, and a page that opens and submits one command then. */
+function roomOverDays(...visits: readonly (readonly [number, string])[]): Copy<RoomReplica> {
+  const room = roomAfter()
+  for (const [day, page] of visits) {
+    const time = day * 86_400_000
+    room.apply({ index: room.lastApplied + 1, term: 1, time, body: { type: 'noop' } })
+    run(room, [{ ...callOf(page, 1, page), session: sessionName(time, page) }])
+  }
+  return stateOnly(room, { history: null })
+}
+
+test('O19: a session from before the fork that only the newer side has expired does not prevent a fast-forward', () => {
+  const [backup, newer] = [roomOverDays([1, 'ann'], [20, 'ben']), roomOverDays([1, 'ann'], [20, 'ben'], [40, 'cleo'])]
+  expect(supersedes(newer, backup.replica)).toBe(true)
+  expect(lossOf(backup, newer.replica).commands).toBe(0)
+})
+
+test('O20: a command from after the fork whose session counts as expired prevents a fast-forward, and counts as lost', () => {
+  const [old, newer] = [roomOverDays([1, 'ann'], [2, 'dan']), roomOverDays([1, 'ann'], [3, 'ben'], [40, 'cleo'])]
+  expect([supersedes(newer, old.replica), supersedes(old, newer.replica)]).toEqual([false, false])
+  expect(lossOf(old, newer.replica).commands).toBeGreaterThan(0)
 })

@@ -6,7 +6,7 @@ import { Rooms, type RoomTab } from './rooms.ts'
 interface Talk {
   said: string[]
 }
-const RULES = { commands: { say: (state: Talk, { word }: { word: string }) => void state.said.push(word) } }
+const RULES = { commands: { say: (state: Talk, { word }: { word: string }) => void state.said.push(word), nod: () => {} } }
 const said = (tab: RoomTab): readonly string[] => (tab.replica.agreed as Talk).said
 const cut = (tab: RoomTab, ...others: string[]): void => tab.host.options.transport.cut(others)
 
@@ -26,6 +26,8 @@ async function bothForced(words: readonly string[], padding = ''): Promise<{ roo
   await rooms.until(() => ben.status.voters.length === 2 && ann.status.role === 'leader')
   cut(ben, 'ann', 'ann2', 'cleo', 'dan', 'eve')
   await forceNewCluster(rooms, ben)
+  // Without a command of his own, Ben's state would be replaced, and nothing would run again.
+  await rooms.submitAndWait(ben, 'nod')
   const others = [await rooms.tab(new Machine(), 'cleo'), await rooms.tab(new Machine(), 'dan')]
   await rooms.until(() => ann.status.voters.length === 3 && others.every(({ status }) => status.voters.length === 3))
   for (const word of words) void rooms.submit(ann, 'say', { word, padding })

@@ -4,6 +4,7 @@ import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
 import { createSeededNode, storeFirstNode } from '../../shared/supervisor/create-node.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { plain } from '../../shared/room/draft.ts'
+import type { Loss } from '../../shared/room/fork.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import type { Rules } from '../../shared/room/room-replica.ts'
 import { packCall } from '../../shared/room/payload.ts'
@@ -18,6 +19,9 @@ export type RoomTab = ClusterClient<RoomAnswer, RoomReplica>
 /** All browsers share one clock and one network. */
 export class Rooms {
   readonly first: Machine
+  /** What the tabs have reported as lost. */
+  readonly losses: Loss[] = []
+  #historyLength: number | undefined
   readonly #rules: Omit<Rules, 'wall' | 'version'>
   readonly #schedulers = new Map<RoomTab, Scheduler>()
   #ids = 0
@@ -27,14 +31,17 @@ export class Rooms {
     this.first = new Machine(0)
   }
 
-  static async begin(start: object, rules: Omit<Rules, 'wall' | 'version'>): Promise<Rooms> {
+  static async begin(
+    start: object,
+    rules: Omit<Rules, 'wall' | 'version'>,
+    { cluster = '0'.repeat(32), historyLength }: { readonly cluster?: string; readonly historyLength?: number } = {},
+  ): Promise<Rooms> {
     const rooms = new Rooms(rules)
+    rooms.#historyLength = historyLength
     const machine = new RoomReplica(replicationOf(1, REPLICA), rooms.rules(1))
     machine.begin(plain(start, 'start'), 0)
     const options = { ...rooms.first.options('founding'), room: ROOM }
-    const created = await storeFirstNode(options, { cluster: '0'.repeat(32) }, (identity) =>
-      createSeededNode(options.disk, identity, machine),
-    )
+    const created = await storeFirstNode(options, { cluster }, (identity) => createSeededNode(options.disk, identity, machine))
     expect(created?.ok).toBe(true)
     return rooms
   }
@@ -46,14 +53,14 @@ export class Rooms {
   /** Opens a tab. `skew` is how many ms its wall clock is ahead. A guest has no storage. `me` is its presence. */
   async tab(browser: Machine, name: string, { version = 1, skew = 0, isGuest = false, me = {} } = {}): Promise<RoomTab> {
     const { clock, net } = this.first
-    const replication = replicationOf(version, REPLICA)
+    const replication = replicationOf(version, { ...REPLICA, historyLength: this.#historyLength })
     const ports = { ...browser.options(name), ...(isGuest && { locks: null }) }
     const options = { ...ports, replication, clock, transport: net.open(name), randomId: () => `${name}-${++this.#ids}` }
     const roomClock = new RoomClock(() => clock.wall() + skew)
     const scheduler = new Scheduler(roomClock)
     const { people, handleClockFrame, changed } = scheduler
     const rules = { ...this.rules(version, skew), clock: roomClock, people }
-    const strategy = roomRecoveryStrategy(replication, rules, name)
+    const strategy = roomRecoveryStrategy(replication, rules, name, (loss) => loss.commands + loss.tasks > 0 && this.losses.push(loss))
     const opening = new ClusterClient({ ...options, handleClockFrame, shows: () => JSON.stringify(me) }, strategy, { changed }).begin()
     await this.pass(50)
     const tab = await opening
