@@ -50,6 +50,8 @@ export const FILES = {
   order: 'shared/list/order.ts',
   history: 'shared/list/history.ts',
   roomHistory: 'shared/room/history.ts',
+  roomStrategy: 'shared/room/recovery-strategy.ts',
+  taskSession: 'shared/room/task-session.ts',
   roomReplica: 'shared/room/room-replica.ts',
   clockSync: 'shared/room/clock-sync.ts',
   listSnapshot: 'shared/list/snapshot.ts',

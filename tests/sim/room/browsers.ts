@@ -1,4 +1,4 @@
-/** Simulated browsers in a room whose only command increments a counter. Within one history, each number may be returned only once (O1). */
+/** Simulated browsers in a room with the app of counter.ts. Within one history, each number may be returned only once (O1). */
 import { ClusterClient } from '../../../shared/recovery/cluster-client.ts'
 import { hasKnownLeader } from '../../../shared/host/hosted-nodes.ts'
 import type { Millis, NodeId } from '../../../shared/host/ports.ts'
@@ -6,12 +6,16 @@ import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/cre
 import type { RaftNode } from '../../../shared/raft/node.ts'
 import { AnswerTracker } from '../../../shared/room/answer-tracker.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../../shared/room/room-replica.ts'
-import type { RoomAnswer } from '../../../shared/room/payload.ts'
+import type { Loss } from '../../../shared/room/fork.ts'
+import { packCall, type RoomAnswer } from '../../../shared/room/payload.ts'
 import { roomRecoveryStrategy } from '../../../shared/room/recovery-strategy.ts'
+import { RoomClock } from '../../../shared/room/room-clock.ts'
+import { Scheduler } from '../../../shared/room/scheduler.ts'
+import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { SimPage } from '../../../shared/sim/page.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
-import { addCommand, COMMANDS, counterOf, START } from './counter.ts'
+import { addCommand, appWith, counterOf, START, type Move } from './counter.ts'
 import { AnswerChecker, CommandChecker, DivergenceChecker, type ActiveMember } from './invariants.ts'
 
 export const UNIQUE_ANSWERS = 'no two answers are the same number'
@@ -21,6 +25,12 @@ const COMPARE_EVERY: Millis = 250
 const WAITING_MAX = 20
 
 export class RoomBrowsers extends Browsers {
+  /** Set it before the room is created. */
+  app: { readonly hasTasks: boolean; readonly historyLength?: number } = { hasTasks: false }
+  /** The sum of the losses that members have reported. */
+  reported: Loss = { commands: 0, tasks: 0 }
+  readonly #random = this.simulation.prng('app')
+  readonly #schedulers = new WeakMap<SimPage, Scheduler>()
   readonly answers = new Set<unknown>()
   readonly commands = new CommandChecker(this.simulation, this.machines, () => this.#replicaWith(() => 0))
   readonly heldAnswers = new AnswerChecker(this.simulation)
@@ -59,6 +69,19 @@ export class RoomBrowsers extends Browsers {
     })
   }
 
+  submit(page: SimPage, name: Move, deck: string): void {
+    page.deliver(() => {
+      const id = `${name}${++this.#submitted}`
+      this.simulation.trace(page.name, `gives ${id}`)
+      void this.clientOf(page)?.submit(packCall({ name, argument: [id, deck], by: page.name, version: 1 }))
+    })
+  }
+
+  submitAny(page: SimPage, prng: Prng, deck: string, moves: readonly Move[] = ['deal', 'draw', 'draw', 'wind']): void {
+    if (prng.chance(0.55)) this.add(page)
+    else this.submit(page, prng.pick(moves), deck)
+  }
+
   /** Forces a new cluster in this page, as the app's `goOn` does. */
   forceNewCluster(page: SimPage): void {
     page.deliver(() => {
@@ -86,11 +109,13 @@ export class RoomBrowsers extends Browsers {
   override changed(page: SimPage, nodes: readonly RaftNode[]): void {
     super.changed(page, nodes)
     this.#trackers.get(page)?.check()
+    this.#schedulers.get(page)?.changed()
     this.commands.handleState(page, counterOf(this.clientOf(page)?.replica))
   }
 
   override died(page: SimPage): void {
     super.died(page)
+    this.#schedulers.get(page)?.stop()
     this.commands.handlePageGone(page)
   }
 
@@ -103,12 +128,21 @@ export class RoomBrowsers extends Browsers {
   }
 
   protected override load(page: SimPage): void {
-    const [replication, rules] = [this.#replication, rulesWith(() => page.clock.wall())]
+    const clock = new RoomClock(() => page.clock.wall())
+    const scheduler = new Scheduler(clock)
+    const { people, handleClockFrame } = scheduler
+    const [replication, rules] = [this.#replication, { ...this.#rulesWith(() => page.clock.wall()), clock, people }]
+    const strategy = roomRecoveryStrategy(replication, rules, page.name, ({ commands, tasks }, isLost) => {
+      this.simulation.trace(page.name, `merges a log, and loses ${commands} commands and ${tasks} tasks`)
+      this.reported = { commands: this.reported.commands + commands, tasks: this.reported.tasks + tasks }
+      this.#trackers.get(page)?.handleLoss(isLost)
+    })
     page.load(
-      (changed) =>
-        new ClusterClient({ ...page.options, replication }, roomRecoveryStrategy(replication, rules, page.name), { changed }).begin(),
+      (changed) => new ClusterClient({ ...page.options, replication, handleClockFrame }, strategy, { changed }).begin(),
       (client) => {
         this.#clients.set(page, client)
+        this.#schedulers.set(page, scheduler)
+        if (this.app.hasTasks) scheduler.start(() => client, rules)
         this.#trackers.set(
           page,
           new AnswerTracker({ client }, ({ argument }, before, after) =>
@@ -141,12 +175,14 @@ export class RoomBrowsers extends Browsers {
 
   get #replication(): ReturnType<typeof replicationOf> {
     const { checksumEvery, sessions } = this.profile
-    return replicationOf(1, { checksumEvery, sessions })
+    return replicationOf(1, { checksumEvery, sessions, historyLength: this.app.historyLength }, this.app.hasTasks ? 2 : 1)
   }
 
   #replicaWith(wall: Rules['wall']): RoomReplica {
-    return new RoomReplica(this.#replication, rulesWith(wall))
+    return new RoomReplica(this.#replication, this.#rulesWith(wall))
+  }
+
+  #rulesWith(wall: Rules['wall']): Rules {
+    return { ...appWith(() => this.#random.below(2 ** 30), this.app.hasTasks), wall }
   }
 }
-
-const rulesWith = (wall: Rules['wall']): Rules => ({ version: 1, commands: COMMANDS, wall })

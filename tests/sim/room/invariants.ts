@@ -88,6 +88,7 @@ export class CommandChecker {
     const before = this.#inMemory.get(page)
     if (before?.state === state) return
     const ids = page.home.isGuest === true ? (before?.ids ?? new Set<string>()) : new Set<string>()
+    if (new Set(state.order).size < state.order.length) this.#simulation.fail(RUN_ONCE, `${page.name} ran ${state.order.join()}`)
     for (const [id, runs] of Object.entries(state.runs)) {
       if (runs > 1) this.#simulation.fail(RUN_ONCE, `${page.name} ran ${id} ${runs} times`)
       ids.add(id)

@@ -11,6 +11,8 @@ import type { RunResult } from '../harness/run-result.ts'
 import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import { counterOf } from './counter.ts'
 import { RoomBrowsers, UNIQUE_ANSWERS } from './browsers.ts'
+import { reloadStopped, reunite } from './reunion.ts'
+import { runSplitSeed } from './split-run.ts'
 
 export interface RoomRecoveryResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
   readonly clusters: number
@@ -22,18 +24,24 @@ export interface RoomRecoveryResult extends Pick<RunResult, 'seed' | 'violation'
 
 const BUDGET = 400_000
 const FAULTS_FOR: Millis = 90_000
-const SETTLE: Millis = 180_000
-/** Longer than a member waits for a leader before it switches to another cluster. */
-const FORCE_AFTER: Millis = 20_000
 const MACHINES_MAX = 5
 
-export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
+/** What `npm run sim -- --rooms` runs for a seed: random faults, and then clean splits in a new room. */
+export async function runRoomRecoverySeed(options: Parameters<typeof runFaultSeed>[0]): Promise<RoomRecoveryResult> {
+  const result = await runFaultSeed(options)
+  if (result.violation !== null) return result
+  const { violation, steps } = await runSplitSeed(options)
+  return { ...result, violation, steps: result.steps + steps }
+}
+
+export async function runFaultSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   // Each cluster has its own counter, so numbers may repeat.
   simulation.suspend([UNIQUE_ANSWERS])
   // Commands of expired sessions are not run again (C15), so sessions last as long as in a real room.
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
   const prng = simulation.prng('people')
+  browsers.app = { hasTasks: seed % 2 === 0 }
   const faults = new RoomFaults(browsers, prng)
   void browsers.createRoom(faults.newMachine())
   await simulation.run(2_000)
@@ -41,7 +49,10 @@ export async function runRoomRecoverySeed({ seed, trace }: { readonly seed: numb
   await simulation.run(8_000)
   faults.injectUntil(simulation.now + FAULTS_FOR)
   await simulation.run(simulation.now + FAULTS_FOR)
-  await checkReconciliation(browsers)
+  await reunite(browsers)
+  const final = counterOf(browsers.clientOf(browsers.pages[0]!)?.replica)
+  browsers.commands.checkFinal(final)
+  browsers.heldAnswers.checkFinal(final)
   const { violation, steps } = simulation
   const { clusters, restored, commands, heldAnswers } = browsers
   return { seed, violation, steps, clusters, restored, owed: commands.owed.length, changedAnswers: heldAnswers.changes }
@@ -83,7 +94,7 @@ class RoomFaults {
     const page = browsers.pages.length === 0 ? null : prng.pick(browsers.pages)
     const kind = prng.below(100)
     if (page === null || kind < 12) this.#open(machine)
-    else if (kind < 55) for (let k = prng.below(3); k >= 0; k--) browsers.add(page)
+    else if (kind < 55) for (let k = prng.below(3); k >= 0; k--) browsers.submitAny(page, prng, 'deck')
     else if (kind < 70) browsers.forceNewCluster(page)
     else if (kind < 73) for (const one of browsers.pages) browsers.forceNewCluster(one)
     else if (kind < 77) page.leave()
@@ -131,57 +142,4 @@ class RoomFaults {
     const { simulation } = this.#browsers
     simulation.after(this.#prng.between(1_000, 40_000), () => simulation.now < this.#end && run())
   }
-}
-
-/** Heals everything and checks that all members end in one cluster. A new cluster is forced only if there is no leader at all. */
-async function checkReconciliation(browsers: RoomBrowsers): Promise<void> {
-  const { simulation, network, machines } = browsers
-  simulation.trace('calm', 'all members are back')
-  network.heal()
-  for (const page of browsers.pages) page.thaw()
-  for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
-  const end = simulation.now + SETTLE
-  let lastLeaderAt = simulation.now
-  do {
-    await simulation.run(simulation.now + 1_000)
-    reloadStopped(browsers)
-    if (browsers.pages.some(({ nodes }) => nodes.some(({ role }) => role.name === 'leader'))) lastLeaderAt = simulation.now
-    if (simulation.now - lastLeaderAt >= FORCE_AFTER) for (const page of browsers.pages) browsers.forceNewCluster(page)
-  } while (simulation.violation === null && !areReconciled(browsers) && simulation.now < end)
-  const hasRoom = browsers.pages.some((page) => (browsers.clientOf(page)?.replica.lastApplied ?? 0) > 0)
-  if (hasRoom && !areReconciled(browsers)) simulation.fail('all members end in one cluster with one state', describe(browsers))
-  if (hasRoom && browsers.unanswered.length > 0) simulation.fail('every caller gets an answer', browsers.unanswered.join())
-  const final = counterOf(browsers.clientOf(browsers.pages[0]!)?.replica)
-  browsers.commands.checkFinal(final)
-  browsers.heldAnswers.checkFinal(final)
-}
-
-/** Reloads stopped pages. A page whose storage was restored asks for a reload, and a member with a folder restarts by itself (O9). */
-function reloadStopped(browsers: RoomBrowsers): void {
-  for (const page of browsers.pages) {
-    if (browsers.clientOf(page)?.phase.at === 'stopped') browsers.simulation.after(500, () => page.isAlive && browsers.reload(page))
-  }
-}
-
-function areReconciled(browsers: RoomBrowsers): boolean {
-  const clients = browsers.pages.map((page) => browsers.clientOf(page))
-  const places = new Set(
-    clients.map((client) => JSON.stringify([client?.host.cluster, client?.replica.lastApplied, counterOf(client?.replica)])),
-  )
-  const isSettled = clients.every(
-    (client) => client !== null && client.isReconciled && client.proposals.count === 0 && client.status.leader !== null,
-  )
-  return places.size === 1 && isSettled
-}
-
-function describe(browsers: RoomBrowsers): string {
-  const lines = browsers.pages.map((page) => {
-    const client = browsers.clientOf(page)
-    if (client === null) return `${page.name} is loading`
-    const { host, replica, status, proposals, isMoving, isReconciled: areCopiesIn } = client
-    const pending = proposals.pending().map(({ session, seq }) => `${session}.${seq}`)
-    const facts = { cluster: host.cluster, leader: status.leader, applied: replica.lastApplied, isMoving, areCopiesIn, pending }
-    return `${page.name} ${client.phase.at} ${JSON.stringify(facts)}`
-  })
-  return lines.join('\n')
 }
