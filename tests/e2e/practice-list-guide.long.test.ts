@@ -36,6 +36,9 @@ test('the practice list guides the user to open five tabs and close the leader, 
       await tab.notice('Now press the boats above').waitFor()
       await tab.cluster.click()
       await tab.notice('Close the tab that leads').waitFor()
+      // Users see one tab at a time. Five panels that draw at once make the leader late, and it hands over (L11).
+      await tab.cluster.click()
+      await tab.page.getByRole('complementary', { name: 'Cluster' }).waitFor({ state: 'detached' })
     }
     await scenario.settled(tabs)
     const leader = await scenario.leader(tabs)

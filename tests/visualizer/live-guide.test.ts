@@ -41,3 +41,10 @@ test('the guide is done when a closing leader transfers leadership before it dis
   page.update(viewOf('abcde', 'b', 'b'), true)
   expect(page.update(viewOf('bcde', 'b', 'b'), true)).toEqual({ step: 'done' })
 })
+
+test('the guide returns to its step when a leader that was only disconnected comes back', () => {
+  const page = new PracticeGuide()
+  page.update(viewOf('abcde', 'a', 'b'), false)
+  page.update(viewOf('bcde', 'c', 'b'), false)
+  expect(page.update(viewOf('abcde', 'c', 'b'), false)).toEqual({ step: 'look' })
+})
