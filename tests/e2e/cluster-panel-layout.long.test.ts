@@ -94,5 +94,5 @@ test("each partition's label is on the side of its nodes in both text directions
       expect(most!.x < few!.x, dir).toBe(ana!.x < eve!.x)
     }
     await page.emulateMedia({ media: 'print' })
-    expect(await page.getByRole('button', { name: 'Next' }).isVisible()).toBe(false)
+    await expect.poll(() => page.getByRole('button', { name: 'Next' }).isVisible()).toBe(false)
   }))

@@ -31,7 +31,7 @@ test('a reload in the middle of typing loses nothing and sends nothing twice', (
     await box.press('Enter')
     await tab.reload()
     await scenario.until('what was entered is there', async () => (await texts()).includes('Kite'))
-    expect(await box.inputValue()).toBe('')
+    await expect.poll(() => box.inputValue()).toBe('')
     expect(await texts()).toEqual(['Tent and pegs, four', 'Rope', 'Stove', 'Kite'])
   }))
 

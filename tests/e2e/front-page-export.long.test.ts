@@ -67,7 +67,7 @@ test('Rename on the front page opens the list with its name field focused, and t
     await tab.page.goBack()
     await tab.page.getByRole('link', { name: /Big picnic/ }).click()
     await tab.page.getByRole('button', { name: 'Big picnic' }).waitFor()
-    expect(await field.count()).toBe(0)
+    await expect.poll(() => field.count()).toBe(0)
   }))
 
 test('all lists are exported to one file, and importing that file creates them as new lists', () =>

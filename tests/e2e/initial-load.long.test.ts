@@ -33,7 +33,7 @@ test('the logo is painted while scripts and stylesheets load, and removed once t
   expect(await opening.locator('#opening').isVisible()).toBe(true)
   arrive()
   await opening.getByRole('textbox', { name: 'Name a new list' }).waitFor()
-  expect(await opening.locator('#opening').count()).toBe(0)
+  await expect.poll(() => opening.locator('#opening').count()).toBe(0)
   await opening.unrouteAll({ behavior: 'wait' })
   await opening.close()
 })

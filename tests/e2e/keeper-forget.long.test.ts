@@ -42,7 +42,7 @@ test("Forget keeps the list if the server's copy cannot be deleted, and deletes 
     await forgetEverywhere(tab, en.general.listMenu)
     await tab.page.getByRole('alert').getByText(en.server.notDeleted).waitFor()
     const entry = tab.page.getByRole('link', { name: 'Camping' })
-    expect(await entry.textContent()).toContain(en.serverCopy.isKept)
+    await expect.poll(() => entry.textContent()).toContain(en.serverCopy.isKept)
 
     await site.restart()
     expect(await keptLists()).toBe(1)

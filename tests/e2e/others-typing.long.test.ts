@@ -25,7 +25,7 @@ test("two users editing one item see each other's flag and caret, and both edits
       .row('Wine and cheese')
       .getByText(/ is editing$/)
       .waitFor()
-    expect(await carets(ben, 'Bread').count()).toBe(0)
+    await expect.poll(() => carets(ben, 'Bread').count()).toBe(0)
     // Ana typed at the start. Ben does not see her text yet, so her caret must be at the start of the old text.
     const [caret, words] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
     await scenario.until('the caret is before the words', async () => {

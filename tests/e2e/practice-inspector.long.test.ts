@@ -29,7 +29,7 @@ test('in practice, the inspector shows a message selected by pointer or keyboard
     await page.mouse.click(x, y)
     expect(await textOf(page)).toMatch(/^RequestVote Ana to \w+ · In flight term 1 candidateId Ana lastLogIndex \d+ lastLogTerm 0/)
     await page.keyboard.press('Escape')
-    expect(await inspectorOf(page).count()).toBe(0)
+    await expect.poll(() => inspectorOf(page).count()).toBe(0)
 
     await page.locator('button[data-node]', { hasText: 'Ana' }).click()
     expect(await textOf(page)).toMatch(/^Ana Candidate currentTerm 1 votedFor Ana commitIndex \d+ lastApplied \d+ Election timer \d+ ms/)
@@ -47,7 +47,7 @@ test('in practice, the inspector shows a message selected by pointer or keyboard
       .press('Enter')
     expect(await textOf(page)).toContain('grants the vote')
     await page.keyboard.press('Escape')
-    expect(await page.locator(':focus').textContent()).toBe('Messages')
+    await expect.poll(() => page.locator(':focus').textContent()).toBe('Messages')
   }))
 
 test('in the cluster panel, the inspector shows real tabs and their messages, and Escape closes only the inspector', () =>

@@ -16,11 +16,11 @@ test('a link opens a step of practice, its question is answered by keyboard, and
     await page.getByRole('button', { name: 'Ana, Gone' }).waitFor()
     const entries = await historyLength()
     const answers = guide.getByRole('group', { name: 'What will Ana do then?' })
-    expect(await answers.getByRole('button').allInnerTexts()).toEqual(['Lead again', 'Campaign', 'Follow'])
+    await expect.poll(() => answers.getByRole('button').allInnerTexts()).toEqual(['Lead again', 'Campaign', 'Follow'])
     // The first Tab reaches the step's own button.
     for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
     await guide.getByRole('status').getByText('Not quite. The answer: Follow.').waitFor()
-    expect(await page.locator(':focus').innerText()).toMatch(/^Ana is now a follower/)
+    await expect.poll(() => page.locator(':focus').innerText()).toMatch(/^Ana is now a follower/)
     await page.waitForURL(/#practice\/leader-gone\/5$/)
     await page.keyboard.press('Home')
     await page.waitForURL(/#practice\/leader-gone$/)

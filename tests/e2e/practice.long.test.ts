@@ -53,7 +53,7 @@ const KEYS: InputMethod = {
   take: async (page, offer) => {
     const words = await offer.innerText()
     await page.keyboard.press('Tab')
-    expect(await page.locator(':focus').innerText()).toBe(words)
+    await expect.poll(() => page.locator(':focus').innerText()).toBe(words)
     await page.keyboard.press('Enter')
   },
 }
@@ -149,7 +149,7 @@ describe('practice', () => {
       const written = /^\w+ writes “Rope” to its log and sends it to the others\.$/
       await sentences.filter({ hasText: 'to its log' }).click()
       await page.getByText('Diagram', { exact: true }).click()
-      expect(await now.innerText()).toMatch(written)
+      await expect.poll(() => now.innerText()).toMatch(written)
     }))
 
   test('crashing the candidate after stepping back in practice makes another node the leader', () =>
@@ -271,7 +271,7 @@ describe('practice', () => {
       const at = await mesh(page).getByRole('timer').innerText()
       for (const name of ['Cut a link', 'Pause']) {
         await page.keyboard.press('ArrowRight')
-        expect(await focused.innerText()).toBe(name)
+        await expect.poll(() => focused.innerText()).toBe(name)
       }
       await page.keyboard.press('Tab')
       expect(await tools.locator(':focus').count()).toBe(0)
@@ -284,7 +284,7 @@ describe('practice', () => {
       while ((await chapter(page)) !== '3 of 6') await page.getByRole('button', { name: 'Next' }).click()
       const asked = mesh(page).locator('path.ballot')
       expect([await asked.count(), await mesh(page).locator('line.ballot').count()]).toEqual([4, 4])
-      expect(await asked.first().isVisible()).toBe(true)
+      await expect.poll(() => asked.first().isVisible()).toBe(true)
       await mesh(page).getByText('vote request').waitFor()
     }))
 

@@ -194,8 +194,8 @@ test("four in a row example: a move counts although the other player's tab close
   await reads(back, 'You have won.')
   await reads(ben, 'Four in a row for red.')
   expect(await listed(ben, 'Players')).toEqual(['Ada', 'You'])
-  expect(await button(ben, 'Column 1: red, red, red, red').locator('.winning').count()).toBe(4)
-  expect(await ben.locator('.winning').count()).toBe(4)
+  await expect.poll(() => button(ben, 'Column 1: red, red, red, red').locator('.winning').count()).toBe(4)
+  await expect.poll(() => ben.locator('.winning').count()).toBe(4)
   await expectAccessible(ben)
 })
 

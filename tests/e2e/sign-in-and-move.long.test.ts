@@ -65,7 +65,7 @@ test('after a redirect, Sign in reaches the sign-in page without the secret, and
     await tab.notice(en.signIn.title).waitFor()
     await page.getByRole('button', { name: 'Share' }).click()
     await page.getByText(en.server.away).waitFor()
-    expect(await page.getByRole('button', { name: en.server.keep }).count()).toBe(0)
+    await expect.poll(() => page.getByRole('button', { name: en.server.keep }).count()).toBe(0)
     await page.keyboard.press('Escape')
 
     await page.getByRole('button', { name: en.signIn.button }).press('Enter')

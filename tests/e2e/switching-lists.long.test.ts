@@ -67,5 +67,5 @@ test('V7: an unfinished edit is submitted when the tab goes to the front page, a
     expect(await box.inputValue()).toBe('')
     await visit(ann, home, 'Home')
     expect(await scenario.agree([ann, ben])).toEqual(['Milk and tea'])
-    expect(await box.inputValue()).toBe('Eggs')
+    await expect.poll(() => box.inputValue()).toBe('Eggs')
   }))

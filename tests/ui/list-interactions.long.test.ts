@@ -89,7 +89,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     await page.getByRole('button', { name: 'Untick: Sunscreen' }).click()
     await expect.poll(() => texts(page)).toContain('Sunscreen')
     expect(await texts(page)).toHaveLength(9)
-    expect(await box.inputValue()).toBe('')
+    await expect.poll(() => box.inputValue()).toBe('')
     await page.getByRole('button', { name: 'Show', exact: true }).last().click()
     // Longer than the delay after which a ticked item moves.
     await page.clock.runFor(2_000)

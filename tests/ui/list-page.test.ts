@@ -206,7 +206,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
     await page.evaluate(() => window.fake.remote((items) => items.filter((item) => item.text !== 'Playing cards')))
     await frames()
     const field = page.getByRole('textbox', { name: 'Edit Playing cards' })
-    expect(await field.inputValue()).toBe('Playing cards and dice')
+    await expect.poll(() => field.inputValue()).toBe('Playing cards and dice')
     expect(await field.evaluate((area) => area === document.activeElement)).toBe(true)
     await page.keyboard.press('Escape')
     await page.getByRole('button', { name: 'Add again' }).click()

@@ -96,7 +96,7 @@ describe('UI 5 search', { timeout: TEST_MS }, () => {
     await page.keyboard.press('/')
     await page.keyboard.type('sun')
     await page.getByRole('checkbox', { name: 'Sunscreen' }).waitFor({ state: 'attached' })
-    expect(await page.getByRole('button', { name: /^Delete .*done$/ }).count()).toBe(0)
+    await expect.poll(() => page.getByRole('button', { name: /^Delete .*done$/ }).count()).toBe(0)
     await page.getByRole('button', { name: 'List menu' }).click()
     await expect.poll(() => page.getByRole('menuitem', { name: 'Delete 4 done' }).count()).toBe(1)
   })

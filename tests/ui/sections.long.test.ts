@@ -200,7 +200,7 @@ describe('sections', { timeout: 30_000 }, () => {
     const toolbar = page.getByRole('toolbar')
     await toolbar.getByRole('button', { name: 'Move down' }).tap()
     await rows(page).toBe(DAIRY_FOLDED)
-    expect(await toolbar.getByRole('button', { name: 'Tick' }).count()).toBe(0)
+    await expect.poll(() => toolbar.getByRole('button', { name: 'Tick' }).count()).toBe(0)
     await toolbar.getByRole('button', { name: 'OK' }).tap()
     await longPress('Dairy')
     await page.getByRole('menuitem', { name: 'Convert to item' }).tap()

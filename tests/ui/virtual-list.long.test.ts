@@ -86,7 +86,7 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
     await press('Shift+Tab', FULL - 2)
     await press('Home', 0)
     await press('Alt+End', 0)
-    expect(await row(0).getAttribute('aria-posinset')).toBe(String(FULL))
+    await expect.poll(() => row(0).getAttribute('aria-posinset')).toBe(String(FULL))
     await press('ArrowUp', FULL - 1)
     await scrollTo(0.5)
     await press('ArrowUp', FULL - 2)
