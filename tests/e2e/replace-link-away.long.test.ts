@@ -25,6 +25,7 @@ test('G26: after a restart of the server, the old link ends for every page as so
     const [first, ...others] = (await scenario.cluster(['ann', 'ben', 'eve'], 'Groceries')) as [Tab, Tab, Tab]
     const oldLink = first.page.url()
     for (const [at, tab] of others.entries()) {
+      await scenario.settled([first, ...others.slice(at)])
       await tab.close()
       await scenario.until('the closed tab has no vote', async () => (await first.status())?.voters.length === 2 - at)
     }
