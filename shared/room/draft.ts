@@ -97,7 +97,8 @@ function mapInput(part: Branch, convert: (value: unknown) => unknown): Branch {
 function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number): unknown {
   let reads = 0
   const draftOf = (base: Branch): Branch => {
-    const copy = mapInput(base, screened)
+    // Only a probe changes texts. Other runs screen them as they are read, so that unread ones cost nothing.
+    const copy = isProbing() ? mapInput(base, screened) : copyOf(base)
     const original = isProbing() ? copyOf(copy) : base
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
@@ -105,8 +106,13 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number):
           throw new Unfit(`This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`)
         if (!Object.hasOwn(target, key)) return inherited(target, key, 'draft')
         const value: unknown = Reflect.get(target, key, receiver)
-        const isUntouched = typeof key === 'string' && isBranch(value) && Object.hasOwn(original, key) && original[key] === value
-        return isUntouched ? (target[key] = draftOf(value)) : hideInherited(value)
+        const isUntouched = typeof key === 'string' && Object.hasOwn(original, key) && original[key] === value
+        if (!isUntouched) return hideInherited(value)
+        return isBranch(value) ? (target[key] = draftOf(value)) : screened(value)
+      },
+      ownKeys(target) {
+        if (!Array.isArray(target)) Object.keys(original).forEach(screened)
+        return Reflect.ownKeys(target)
       },
       has: (target, key) => Object.hasOwn(target, key) || inherited(target, key, 'draft') !== undefined,
       set(target, key, value) {

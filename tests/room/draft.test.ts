@@ -165,7 +165,7 @@ test('a command gets a copy of its argument, without the inherited keys that it 
 
 test('the state and the objects that a command assigned are ordinary objects afterwards, also if it throws', () => {
   const defaults = { rules: { rounds: 3 } }
-  const assign = (draft: { x?: object }): void => void (draft.x = defaults)
+  const assign = (draft: { x?: object; typed: string }): unknown => [draft.typed, (draft.x = defaults)]
   const start: { x?: object; typed: string } = { typed: 'constructor' }
   const { state } = edit(start, assign)
   expect(() => edit(start, (draft) => (assign(draft), JSON.parse('')))).toThrow(SyntaxError)
@@ -198,4 +198,14 @@ test('the caller of edit can set the read limit, and the message advises against
 test('edit notices a change that only removes a key or an element', () => {
   expect(edit<{ a?: number | undefined }>({ a: 1 }, (draft) => void (draft.a = undefined)).state).toStrictEqual({})
   expect(edit([1, 2], (draft) => draft.pop()).state).toEqual([1])
+})
+
+test('a command runs once if it never reads the stored texts that mention an inherited name', () => {
+  let runs = 0
+  edit({ chat: ['What is a constructor?'], points: { valueOf: 1, ada: 0 } }, ({ chat, points }) => {
+    runs++
+    chat.push('A function.')
+    points.ada++
+  })
+  expect(runs).toBe(1)
 })
