@@ -14,9 +14,10 @@ test.each<[string, string, readonly Patch[]]>([
   ['only the founder keeps the commands, and snapshots have none', NONE_LOST, [NO_HISTORY]],
   ['the history has no answers', ANSWERS_HOLD, [inFile('roomHistory')('hasAnswer ?', 'false ?', 'add')]],
   [
-    'a session is settled in only one of several copies',
+    'a session is settled in only one of several copies that are merged at once',
     'all members end in one cluster with one state',
     [
+      inFile('reconciler')('replica.hasHistory ?', 'false ?', 'tick'),
       inFile('reconciler')('sessions.has(session))', 'sessions.has(session)).slice(0, 1)', 'settled'),
       inFile('reconciler')('replica.lastSeq(session) < last', 'true', '#isInFlight'),
     ],

@@ -11,7 +11,8 @@ test('O5: members of a room never diverge or lose a command that one of them has
 })
 
 test('O19: when two sides of a room meet, an idle side yields, commands keep their order, and losses are reported', async () => {
-  const results = await searchSplits([], 1, COUNTS.counted)
+  // The first seeds do not exceed the history.
+  const results = await searchSplits([], 5, COUNTS.counted)
   expect(results.filter(({ violation }) => violation !== null)).toEqual([])
   expect(results.some(({ lost }) => lost > 0)).toBe(true)
 })
