@@ -4,13 +4,14 @@ import { runRoomRecoverySeed, type RoomRecoveryResult } from '../tests/sim/room/
 import { runQuorumLossSeed } from '../tests/sim/recovery/run.ts'
 import type { QuorumLossResult } from '../tests/sim/recovery/run.ts'
 import { runRecoverySeed } from '../tests/sim/restore/run.ts'
+import { runReplacementSeed, type ReplacementResult } from '../tests/sim/replacement/run.ts'
 import { runSeed } from '../tests/sim/harness/run.ts'
 import type { RunResult } from '../tests/sim/harness/run-result.ts'
 import type { Trace } from '../shared/sim/simulation.ts'
 import { runMeshSeed } from '../tests/sim/mesh/run.ts'
 
-export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'sections' | 'restore' | 'rooms'
-export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult
+export type SimulationKind = 'whole' | 'bare' | 'mesh' | 'parted' | 'sections' | 'restore' | 'rooms' | 'links'
+export type AnyResult = RunResult | QuorumLossResult | RoomRecoveryResult | ReplacementResult
 
 export const runIn: Readonly<Record<SimulationKind, (options: { readonly seed: number; readonly trace?: Trace }) => Promise<AnyResult>>> = {
   whole: runSeed,
@@ -18,6 +19,7 @@ export const runIn: Readonly<Record<SimulationKind, (options: { readonly seed: n
   mesh: runMeshSeed,
   parted: runQuorumLossSeed,
   sections: (options) => runQuorumLossSeed({ ...options, hasSections: true }),
+  links: runReplacementSeed,
   restore: runRecoverySeed,
   rooms: runRoomRecoverySeed,
 }

@@ -12,6 +12,7 @@
 //   npm run sim -- --sections ...        the same with headings, conversions, section moves, sorts and clears
 //   npm run sim -- --restore ...         keepers and browsers whose storage is restored, emptied or damaged
 //   npm run sim -- --rooms ...           rooms with forced new clusters and restored or emptied storage
+//   npm run sim -- --links ...           replaced links, with absent devices, an excluded person and a server that restarts
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { writeRecording } from '../client/visualizer/playback/recording-file.ts'
@@ -38,6 +39,7 @@ const { values } = parseArgs({
     sections: { type: 'boolean', default: false },
     restore: { type: 'boolean', default: false },
     rooms: { type: 'boolean', default: false },
+    links: { type: 'boolean', default: false },
     shrink: { type: 'boolean', default: false },
     record: { type: 'string' },
   },
@@ -48,7 +50,8 @@ process.on('unhandledRejection', (error) => {
   process.exit(1)
 })
 
-const kind: SimulationKind = (['bare', 'mesh', 'parted', 'sections', 'restore', 'rooms'] as const).find((flag) => values[flag]) ?? 'whole'
+const kind: SimulationKind =
+  (['bare', 'mesh', 'parted', 'sections', 'restore', 'rooms', 'links'] as const).find((flag) => values[flag]) ?? 'whole'
 if (kind !== 'whole' && (values.record !== undefined || values.shrink)) {
   console.error('--record and --shrink are for full-stack simulations only.')
   process.exit(2)
@@ -152,12 +155,15 @@ function progressLine(): ((text: string) => void) & { end(): void } {
 
 function describe(verdict: AnyResult): string {
   const { seed, violation, steps } = verdict
-  const numbers =
-    'unions' in verdict
-      ? `${steps} events, ${counted(verdict)}`
-      : 'owed' in verdict
-        ? `${steps} events, ${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
-        : `${steps} events, ${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
+  const numbers = `${steps} events, ${countsOf(verdict)}`
   if (violation === null) return `seed ${seed}: all invariants held; ${numbers}`
   return `seed ${seed} at ${violation.at.toFixed(3)}: ${violation.invariant}: ${violation.detail}\n(${numbers})`
+}
+
+function countsOf(verdict: AnyResult): string {
+  if ('unions' in verdict) return counted(verdict)
+  if ('owed' in verdict) return `${verdict.clusters} clusters, ${verdict.restored} restores, ${verdict.owed} commands to keep`
+  if ('declined' in verdict)
+    return `${verdict.links} links, ${verdict.edits} texts, ${verdict.accepted} questions accepted, ${verdict.declined} declined`
+  return `${verdict.commits} entries committed, ${verdict.reigns} leaders, ${verdict.answered} answers`
 }

@@ -15,7 +15,7 @@ function countsFor(runs: number) {
     counted: share(100, 4),
     recovery: share(40, 3),
     sections: share(133, 3),
-    replacement: share(80, 6),
+    replacement: share(33, 2),
   }
 }
 

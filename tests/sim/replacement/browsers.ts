@@ -9,7 +9,7 @@ import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
 import { SimPage, type BrowserTab, type PageOwner } from '../../../shared/sim/page.ts'
 import { SimMarkerServer } from '../../../shared/sim/signaling.ts'
-import { Simulation } from '../../../shared/sim/simulation.ts'
+import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import type { Barrier, Station } from '../../../shared/sim/transport.ts'
 import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
@@ -34,6 +34,8 @@ export class LinkBrowsers implements PageOwner {
   /** Whether the pages believe that a server keeps their list. */
   isKept = false
   events: ListClientEvents = {}
+  /** Called with the state of a page that stores a successor. */
+  handleSuccessor: (state: ListReplica) => void = () => {}
   /** The texts that were shown as agreed or stored in an outbox, so that they must not be lost. */
   readonly durable = new Set<string>()
   readonly network: PageOwner['network'] = {
@@ -48,8 +50,8 @@ export class LinkBrowsers implements PageOwner {
   /** For each page that knows of a replacement, the number of machines that existed when it learned of it. */
   readonly #machinesAtReplacement = new Map<Station, number>()
 
-  constructor(seed: number) {
-    this.simulation = new Simulation({ seed, budget: 300_000, trace: null })
+  constructor(seed: number, trace: Trace | null = null) {
+    this.simulation = new Simulation({ seed, budget: 300_000, trace })
     this.server = new SimMarkerServer(this.simulation)
     this.profile = { ...profileOf(seed), sessions: SESSIONS, eagerLevel: EAGER_LEVEL }
     this.settings = this.profile.settings
@@ -70,6 +72,11 @@ export class LinkBrowsers implements PageOwner {
     return [...this.parents.keys()].filter(
       (secret) => this.#successors.has(secret) && this.machines.some(({ storage }) => storage.lists.has(keysOf(secret).room)),
     )
+  }
+
+  /** True if `secret` is `ancestor`, or was generated in a list that descends from it. */
+  descends(secret: string | null, ancestor: string): boolean {
+    return secret !== null && (secret === ancestor || this.descends(this.parents.get(secret) ?? null, ancestor))
   }
 
   newMachine(): SimMachine {
@@ -113,6 +120,7 @@ export class LinkBrowsers implements PageOwner {
     tab.page?.leave()
     if (this.secretOf(tab) !== secret) tab.remembered = null
     this.#secrets.set(tab, secret)
+    this.simulation.trace(tab.name, `user opens link ${[...this.parents.keys()].indexOf(secret)}`)
     const page = (tab.page = new SimPage(this, machine, tab))
     const options = this.#optionsOf(page, secret)
     const server = tab.isOlder ? undefined : this.server.connect(page)
@@ -125,9 +133,9 @@ export class LinkBrowsers implements PageOwner {
     return tab
   }
 
-  add({ page }: BrowserTab, text: string): void {
+  add({ page }: BrowserTab, text: string, after: string | null = null): void {
     this.simulation.answered()
-    void page?.client?.submit(packCommand({ type: 'add', after: null, text })).then(({ ok }) => ok && this.durable.add(text))
+    void page?.client?.submit(packCommand({ type: 'add', after, text })).then(({ ok }) => ok && this.durable.add(text))
   }
 
   /** Cuts the machine off from all others. Returns a function that reconnects it. */
@@ -205,7 +213,7 @@ export class LinkBrowsers implements PageOwner {
   }
 
   /** Adapts the page's ports, which hold a single list, to several. */
-  #optionsOf({ options, storage, name, machine }: SimPage, secret: string): SupervisorOptions {
+  #optionsOf({ options, storage, name, machine, seat }: SimPage, secret: string): SupervisorOptions {
     const { registry, outbox, transport } = options
     const setHello = transport.setHello.bind(transport)
     transport.setHello = (hello, canWait) => {
@@ -218,6 +226,9 @@ export class LinkBrowsers implements PageOwner {
     registry.putNode = (record) => {
       const successor = factIn([record], 'new secret')
       if (successor !== null) this.#successors.add(successor)
+      const client = clientOf(seat)
+      if (client?.link.state.is === 'replacing' && !record.retired && record.room !== keysOf(secret).room)
+        for (const state of [client.replica, client.currentReplica]) this.handleSuccessor(state)
       return putNode(record)
     }
     registry.forgetList = async (room) => {

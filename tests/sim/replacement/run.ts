@@ -1,98 +1,233 @@
-/** One run of the simulation of replaced links: users edit and replace the link concurrently, while tabs crash and the network splits. */
+/**
+ * One run of the simulation of replaced links. Three users edit and replace the link, and a fourth never gets a new one. Tabs crash, devices
+ * stay away, the network splits, and the server is down or restarts without its markers.
+ */
 import type { Millis } from '../../../shared/host/ports.ts'
+import type { ListClient } from '../../../shared/list-client/list-client.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { BrowserTab } from '../../../shared/sim/page.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
-import type { Violation } from '../../../shared/sim/simulation.ts'
-import { clientOf, LinkBrowsers, successorOf, textsOf } from './browsers.ts'
+import type { Trace, Violation } from '../../../shared/sim/simulation.ts'
+import { packCommand } from '../../../shared/wire/commands.ts'
+import { clientOf, LinkBrowsers, personOn, successorOf } from './browsers.ts'
+import { EXCLUDED, keyOf, LinkInvariants, NOTHING_LOST, type Change } from './invariants.ts'
 
 export interface ReplacementResult {
+  readonly seed: number
   readonly violation: Violation | null
+  readonly steps: number
   readonly links: number
   readonly edits: number
+  readonly accepted: number
+  readonly declined: number
 }
 
-const FAULT_PHASE_MS: Millis = 30_000
-const MEMBERS = 3
+const FAULT_PHASE_MS: Millis = 40_000
 
-export async function runReplacementSeed(seed: number): Promise<ReplacementResult> {
-  const browsers = new LinkBrowsers(seed)
-  const { simulation } = browsers
-  await browsers.createList()
-  await browsers.pass(1_000)
-  while (browsers.machines.length < MEMBERS) browsers.open(browsers.newMachine(), browsers.first)
-  await browsers.pass(4_000)
-  const members = [...browsers.machines]
-  const authors = new Map<string, SimMachine>()
-  const prng = simulation.prng('people')
-  for (const end = simulation.now + FAULT_PHASE_MS; simulation.now < end && simulation.violation === null;) {
-    act(browsers, prng, prng.pick(members), authors)
-    await browsers.pass(prng.between(5, 600))
+export function runReplacementSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<ReplacementResult> {
+  return new ReplacementRun(new LinkBrowsers(seed, trace)).run()
+}
+
+class ReplacementRun {
+  readonly #browsers: LinkBrowsers
+  readonly #invariants: LinkInvariants
+  readonly #prng: Prng
+  readonly #away = new Set<SimMachine>()
+  readonly #isolated = new Set<number>()
+  #isServerUp = true
+  /** Until then, users neither replace the link at random nor pass a new one on. */
+  #sharesFrom: Millis = 0
+
+  constructor(browsers: LinkBrowsers) {
+    this.#browsers = browsers
+    this.#invariants = new LinkInvariants(browsers)
+    this.#prng = browsers.simulation.prng('people')
   }
-  await browsers.pass(10_000)
-  for (const machine of browsers.machines.slice(MEMBERS)) for (const page of machine.pages) page.leave()
-  const isSettled = (): boolean => members.every((machine) => problemOf(browsers, machine, authors) === null)
-  for (let round = 0; round < 30 && simulation.violation === null && !isSettled(); round++) {
-    for (const machine of members) for (const tab of machine.tabs) openNewest(browsers, machine, tab)
+
+  async run(): Promise<ReplacementResult> {
+    const browsers = this.#browsers
+    const { simulation, machines } = browsers
+    await browsers.createList()
+    await browsers.pass(1_000)
+    while (machines.length <= EXCLUDED) browsers.open(browsers.newMachine(), browsers.first)
     await browsers.pass(4_000)
-    // A list may have lost its majority to devices that never opened it, or that have moved on to another successor.
-    if (round % 5 === 4) for (const { tabs } of members) void clientOf(tabs[0]!)?.forceNewCluster()
+    if (this.#prng.chance(0.7)) await this.#replaceUnnoticed()
+    await this.#actFor(FAULT_PHASE_MS)
+    for (const machine of machines.slice(EXCLUDED)) for (const page of machine.pages) page.leave()
+    await this.#settle(machines.slice(0, EXCLUDED))
+    const { violation, steps, options } = simulation
+    const counts = { links: browsers.parents.size, edits: browsers.durable.size, ...this.#invariants.answers }
+    return { seed: options.seed, violation, steps, ...counts }
   }
-  for (const machine of members) {
-    const problem = problemOf(browsers, machine, authors)
-    if (problem !== null) simulation.fail('every edit reaches the newest list once', `machine ${machine.index + 1}: ${problem}`)
+
+  /** Chance alone rarely has one user replace the link while all others are away, although that is the usual case. */
+  async #replaceUnnoticed(): Promise<void> {
+    const { simulation, machines } = this.#browsers
+    const [replacer, ...others] = machines as [SimMachine, ...SimMachine[]] // `run` has created them.
+    const tab = replacer.tabs[0]!
+    this.#sharesFrom = Infinity
+    await this.#actFor(3_000)
+    for (const machine of others) for (const page of machine.pages) page.leave()
+    this.#browsers.open(replacer, this.#browsers.first, tab)
+    for (let second = 0; second < 20 && successorOf(tab) === null; second++) {
+      await this.#pass(1_000)
+      void clientOf(tab)?.forceNewCluster()
+      void clientOf(tab)?.link.replace()
+    }
+    for (const one of replacer.tabs) this.#openNewest(replacer, one)
+    await this.#pass(500)
+    const duration = this.#prng.between(12_000, 25_000)
+    this.#sharesFrom = simulation.now + duration
+    const kind = this.#prng.below(5)
+    if (kind < 2) this.#stopServer(duration)
+    else if (kind < 4) this.#goAway(replacer, duration)
+    await this.#pass(100)
+    this.#restartServer()
   }
-  return { violation: simulation.violation, links: browsers.parents.size, edits: browsers.durable.size }
-}
 
-function act(browsers: LinkBrowsers, prng: Prng, machine: SimMachine, authors: Map<string, SimMachine>): void {
-  const { simulation } = browsers
-  const tab = prng.pick(machine.tabs)
-  const client = clientOf(tab)
-  const kind = prng.below(100)
-  const successor = successorOf(tab)
-  if (tab.page === null || successor !== null) browsers.open(machine, successor ?? browsers.secretOf(tab), tab)
-  else if (kind < 60) {
-    const text = `item ${authors.size}`
-    authors.set(text, machine)
-    if (client?.link.isReplaced === false) browsers.add(tab, text)
-  } else if (kind < 66) {
-    for (const { seat } of prng.chance(0.3) ? browsers.pages : [tab.page])
-      if (seat.page!.machine < MEMBERS) void clientOf(seat)?.link.replace()
-    const { page } = tab
-    if (prng.chance(0.6)) simulation.after(prng.between(0, 900), () => page.crash())
-  } else if (kind < 71) tab.page.crash()
-  else if (kind < 76) simulation.after(prng.between(1_000, 9_000), browsers.isolate(machine))
-  else if (kind < 84) void client?.forceNewCluster()
-  else if (kind < 87 && machine.tabs.length < 2) browsers.open(machine, browsers.secretOf(tab))
-  else if (kind < 90 && client?.link.isReplaced === true) browsers.open(browsers.newMachine(), browsers.secretOf(tab))
-  else if (kind < 96) openNewest(browsers, machine, tab)
-}
-
-/** Opens the newest link that descends from the one that this machine uses, as if another user had sent it. */
-function openNewest(browsers: LinkBrowsers, machine: SimMachine, tab: BrowserTab): void {
-  const isBusy = machine.tabs.some((one) => clientOf(one)?.link.state.is === 'replacing')
-  const secret = successorOf(tab) ?? (isBusy ? browsers.secretOf(tab) : newestAfter(browsers, browsers.secretOf(tab)))
-  if (tab.page === null || secret !== browsers.secretOf(tab)) browsers.open(machine, secret, tab)
-}
-
-function newestAfter(browsers: LinkBrowsers, secret: string): string {
-  const descends = (one: string | null): boolean => one !== null && (one === secret || descends(browsers.parents.get(one) ?? null))
-  return browsers.created.findLast(descends) ?? secret
-}
-
-/** Null if the machine's tabs show a list that can be edited, with each of the machine's edits once. */
-function problemOf(browsers: LinkBrowsers, machine: SimMachine, authors: ReadonlyMap<string, SimMachine>): string | null {
-  for (const tab of machine.tabs) {
-    const client = clientOf(tab)
-    if (client === null) return `${tab.name} is closed`
-    const { link, phase, replica, status } = client
-    if (link.state.is !== 'current')
-      return `${tab.name} is ${link.state.is}, ${phase.at}, at ${replica.lastApplied}, led by ${status.leader}`
-    if (client.proposals.count > 0) return `${tab.name} has pending commands`
-    if (new Set(textsOf(tab)).size < textsOf(tab).length) return `${tab.name} has an item twice`
+  async #actFor(duration: Millis): Promise<void> {
+    const { simulation, machines } = this.#browsers
+    for (const end = simulation.now + duration; simulation.now < end && simulation.violation === null;) {
+      const machine = machines[this.#prng.below(EXCLUDED + 1)]!
+      if (!this.#away.has(machine)) this.#act(machine, this.#prng.pick(machine.tabs))
+      await this.#pass(this.#prng.between(5, 400))
+    }
   }
-  const shown = new Set(machine.tabs.flatMap(textsOf))
-  const missing = [...browsers.durable].filter((text) => authors.get(text) === machine && !shown.has(text))
-  return missing.length === 0 ? null : `it lacks ${missing.join()}`
+
+  async #pass(duration: Millis): Promise<void> {
+    await this.#browsers.pass(duration)
+    this.#invariants.check(this.#browsers.pages.filter(({ machine }) => this.#isServerUp && !this.#isolated.has(machine)))
+  }
+
+  #act(machine: SimMachine, tab: BrowserTab): void {
+    const [browsers, prng] = [this.#browsers, this.#prng]
+    const [client, successor, kind] = [clientOf(tab), successorOf(tab), prng.below(100)]
+    const isInvited = machine.index !== EXCLUDED && browsers.simulation.now >= this.#sharesFrom
+    if (tab.page === null || successor !== null) browsers.open(machine, successor ?? browsers.secretOf(tab), tab)
+    else if (client === null) return
+    else if (kind < 55) this.#edit(machine, tab, client)
+    else if (kind < 58 && isInvited) this.#replace(tab)
+    else if (kind < 68 && isInvited) this.#openNewest(machine, tab)
+    else if (kind < 78) void client.forceNewCluster()
+    else if (kind < 86) this.#answer(machine, tab, 0.2)
+    else if (kind < 89) tab.page.crash()
+    else if (kind < 92) this.#isolate(machine, prng.between(1_000, 9_000))
+    else if (kind < 94) this.#goAway(machine, prng.between(2_000, 12_000))
+    else if (kind < 95) this.#stopServer(prng.between(1_000, 9_000))
+    else if (kind < 97) this.#restartServer()
+    else if (kind < 99 && machine.tabs.length < 2) browsers.open(machine, browsers.secretOf(tab))
+    else if (client.link.isReplaced) browsers.open(browsers.newMachine(), browsers.secretOf(tab))
+  }
+
+  #edit(machine: SimMachine, tab: BrowserTab, client: ListClient): void {
+    if (client.link.isReplaced) return
+    const { authors, changes } = this.#invariants
+    const { items } = client.replica.agreed.view()
+    const kind = this.#prng.below(20)
+    if (kind < 10 || items.length === 0) {
+      const key = `item-${authors.size}`
+      authors.set(key, machine)
+      this.#trace(tab, `adds ${key}`)
+      return this.#browsers.add(tab, key, kind < 5 && items.length > 0 ? this.#prng.pick(items).id : null)
+    }
+    const { id, revision, text } = this.#prng.pick(items)
+    if (kind === 10) return void client.submit(packCommand({ type: 'rename', name: `name-${this.#prng.below(1e9)}` }))
+    if (kind === 11) return void client.submit(packCommand({ type: 'move', id, after: null }))
+    const command = this.#prng.pick<Change['command']>([
+      { type: 'edit', id, revision, text: `${keyOf(text)} ${changes.length} ${personOn(machine.index)}` },
+      { type: 'check', id, done: true },
+      { type: 'delete', id },
+    ])
+    // A command that repeats another changes nothing, so the list does not record it as this user's.
+    const isRepeat = command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
+    const change = { machine, command, isAgreed: false }
+    changes.push(change)
+    this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
+    void client.submit(packCommand(command)).then(({ ok }) => (change.isAgreed = ok && !isRepeat))
+  }
+
+  #replace(tab: BrowserTab): void {
+    const all = this.#browsers.pages.flatMap(({ machine, seat }) => (machine < EXCLUDED ? seat : []))
+    for (const one of this.#prng.chance(0.3) ? all : [tab]) {
+      this.#trace(one, 'replaces the link')
+      void clientOf(one)?.link.replace()
+    }
+    this.#mayCrash(tab, 0.6)
+  }
+
+  #answer(machine: SimMachine, tab: BrowserTab, crashChance: number): void {
+    const held = clientOf(tab)?.heldCopies
+    if (!held?.request) return
+    const isAccepted = this.#prng.chance(0.5)
+    this.#trace(tab, `${isAccepted ? 'accepts' : 'declines'} ${JSON.stringify(held.request.changes)}`)
+    const stored = this.#invariants.answer(machine, held.request, isAccepted)
+    void held.answer(held.request.copies, isAccepted).then(stored)
+    this.#mayCrash(tab, crashChance)
+  }
+
+  #mayCrash({ page }: BrowserTab, chance: number): void {
+    if (this.#prng.chance(chance)) this.#browsers.simulation.after(this.#prng.between(0, 900), () => page?.crash())
+  }
+
+  #goAway(machine: SimMachine, duration: Millis): void {
+    for (const page of machine.pages) page.leave()
+    this.#away.add(machine)
+    this.#browsers.simulation.after(duration, () => this.#away.delete(machine))
+  }
+
+  #isolate(machine: SimMachine, duration: Millis): void {
+    if (this.#isolated.has(machine.index)) return
+    const reconnect = this.#browsers.isolate(machine)
+    this.#isolated.add(machine.index)
+    this.#browsers.simulation.after(duration, () => {
+      this.#isolated.delete(machine.index)
+      reconnect()
+    })
+  }
+
+  #stopServer(duration: Millis): void {
+    const { server, simulation } = this.#browsers
+    if (!this.#isServerUp) return
+    server.setUp((this.#isServerUp = false))
+    simulation.after(duration, () => server.setUp((this.#isServerUp = true)))
+  }
+
+  #restartServer(): void {
+    this.#browsers.server.restart()
+    this.#invariants.serverRestarted()
+  }
+
+  /** Opens the newest link that descends from the one that this tab uses, as if another user had sent it. */
+  #openNewest(machine: SimMachine, tab: BrowserTab): void {
+    const browsers = this.#browsers
+    const current = browsers.secretOf(tab)
+    const isBusy = machine.tabs.some((one) => clientOf(one)?.link.state.is === 'replacing')
+    const newest = isBusy ? undefined : browsers.created.findLast((secret) => browsers.descends(secret, current))
+    const secret = successorOf(tab) ?? newest ?? current
+    if (tab.page === null || secret !== current) browsers.open(machine, secret, tab)
+  }
+
+  async #settle(members: readonly SimMachine[]): Promise<void> {
+    const { simulation } = this.#browsers
+    const problems = (): readonly string[] =>
+      members.flatMap((machine) => {
+        const problem = this.#invariants.problemOf(machine)
+        return problem === null ? [] : `machine ${machine.index + 1}: ${problem}`
+      })
+    for (let round = 0; round < 30 && simulation.violation === null && (round < 3 || problems().length > 0); round++) {
+      for (const machine of members)
+        for (const tab of machine.tabs) {
+          this.#openNewest(machine, tab)
+          this.#answer(machine, tab, 0)
+        }
+      await this.#pass(4_000)
+      // A list may have lost its majority to devices that never opened it, or that have moved on to another successor.
+      if (round % 5 === 4) for (const tab of members.flatMap(({ tabs }) => tabs)) void clientOf(tab)?.forceNewCluster()
+    }
+    for (const problem of problems()) simulation.fail(NOTHING_LOST, problem)
+  }
+
+  #trace({ name }: BrowserTab, what: string): void {
+    this.#browsers.simulation.trace(name, `user ${what}`)
+  }
 }

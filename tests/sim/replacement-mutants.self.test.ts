@@ -1,0 +1,20 @@
+/** The simulation of replaced links must find injected bugs. The first two are the behaviour of 0.4.0. */
+import { expect, test } from 'vitest'
+import type { Patch } from '../mutants/mutant.ts'
+import { IS_TOLD, NEEDS_CONSENT, NOTHING_LOST } from './replacement/invariants.ts'
+import { searchReplacementSeeds } from './replacement/search.ts'
+
+const MUTANT_SEEDS = 30
+
+const patch = (name: string, find: string, replace: string): Patch => ({ file: `shared/list-client/${name}.ts`, find, replace })
+
+test.each<[string, string, Patch]>([
+  ['no page tells the server of a replacement', IS_TOLD, patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return')],
+  ['an old copy is merged whole', NEEDS_CONSENT, patch('predecessors', "merges = 'own'", "merges = 'all'")],
+  ['pages do not tell a restarted server again', IS_TOLD, patch('marker-exchange', 'this.#send([...this.#known])', 'undefined')],
+  ['declined edits are merged', NEEDS_CONSENT, patch('held-copies', "isAccepted ? 'all' : 'own'", "'all'")],
+  ['accepted edits are dropped', NOTHING_LOST, patch('held-copies', "isAccepted ? 'all' : 'own'", "'own'")],
+])('the simulation of replaced links finds a violation if %s', async (_, invariant, mutant) => {
+  const results = await searchReplacementSeeds([mutant], MUTANT_SEEDS)
+  expect(results.at(-1)?.violation?.invariant).toBe(invariant)
+})
