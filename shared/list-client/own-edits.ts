@@ -40,12 +40,11 @@ export class OwnEdits {
   /** True for another person's command, unless the list is known to have it. */
   readonly isWithheld = (id: CommandId): boolean => !isSessionOf(this.#person, sessionOf(id)?.[0] ?? id) && !this.#isInList(id)
 
-  /** False if the list has every command of other people that the copy has. */
+  /** False if the list has every command of other people that the copy has. That is unknown once a session has expired. */
   get withholdsAny(): boolean {
     const { sessions, forgottenAt } = this.old.table
-    const mayHaveForgottenSome = (forgottenAt ?? -1) > (this.now.table.forgottenAt ?? -1)
     return (
-      mayHaveForgottenSome || sessions.some(([session, last]) => last > this.now.lastSeq(session) && !isSessionOf(this.#person, session))
+      forgottenAt !== null || sessions.some(([session, last]) => last > this.now.lastSeq(session) && !isSessionOf(this.#person, session))
     )
   }
 

@@ -1,6 +1,6 @@
 /** Ben merges his copy from a replaced link, in which Eve and Cleo have edited too. All copies come from snapshots. */
 import { expect, test } from 'vitest'
-import { LIMITS } from '../../shared/limits.ts'
+import { LIMITS, SESSIONS } from '../../shared/limits.ts'
 import { OwnEdits } from '../../shared/list-client/own-edits.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
 import { withheldChanges } from '../../shared/list-client/withheld-changes.ts'
@@ -114,8 +114,20 @@ test('G25: a deletion whose tombstone was evicted is withheld too', () => {
   expect([now.texts, question(old, now)]).toEqual([['milk', 'eggs'], ['milk: somebody deleted']])
 })
 
+test('G25: an item of a session that has expired in the copy is still asked about after the user’s own edits are merged', () => {
+  const { old, now } = fork()
+  submit(old, EVE, add('spam'))
+  for (const text of ['one', 'two', 'three']) {
+    submit(old, BEN, add(text))
+    old.pass(SESSIONS.idle * 0.6)
+  }
+  expect(old.replica.isExpired(EVE)).toBe(true)
+  merge(old, now, BEN)
+  expect([question(old, now), now.replica.conflicts.open]).toEqual([['spam: eve added'], []])
+})
+
 const steps = modelSteps(12, SECTION_KINDS)
-const RUNS = { numRuns: Number(process.env['RUNS'] ?? 100) }
+const RUNS = { numRuns: 100 }
 
 test('G25: whatever other people did, merging the user’s one new row changes nothing else, and logs none of their texts', () => {
   const property = fc.property(steps, steps, steps, fc.boolean(), (before, there, here, isHeading) => {
