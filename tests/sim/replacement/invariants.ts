@@ -138,7 +138,7 @@ function editsOfExcluded({ agreed }: ListReplica): readonly string[] {
   const isTheirs = (id: string | null): boolean => id?.includes(personOn(EXCLUDED)) === true
   const editsOf = (slot: Slot): readonly (string | false)[] => {
     const { id, text, done } = slot.item
-    if (slot.deleted) return [!isTheirs(id) && isTheirs(changedBy(slot, 'presence')) && 'deleted']
+    if (slot.deleted) return [!isTheirs(id) && isTheirs(slot.setBy.presence) && 'deleted']
     return [isTheirs(id) && 'added', text.endsWith(personOn(EXCLUDED)) && 'edited', done && isTheirs(changedBy(slot, 'done')) && 'finished']
   }
   const ofItems = allSlots(agreed.order).flatMap((slot) => editsOf(slot).flatMap((did) => (did ? `${did} ${keyOf(slot.item.text)}` : [])))

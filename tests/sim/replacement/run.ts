@@ -51,7 +51,7 @@ class ReplacementRun {
     await browsers.pass(1_000)
     while (machines.length <= EXCLUDED) browsers.open(browsers.newMachine(), browsers.first)
     await browsers.pass(4_000)
-    if (this.#prng.chance(0.7)) await this.#replaceUnnoticed()
+    if (simulation.options.seed % 4 !== 0) await this.#replaceUnnoticed()
     await this.#actFor(FAULT_PHASE_MS)
     for (const machine of machines.slice(EXCLUDED)) for (const page of machine.pages) page.leave()
     await this.#settle(machines.slice(0, EXCLUDED))
@@ -78,11 +78,14 @@ class ReplacementRun {
     await this.#pass(500)
     const duration = this.#prng.between(12_000, 25_000)
     this.#sharesFrom = simulation.now + duration
-    const kind = this.#prng.below(5)
-    if (kind < 2) this.#stopServer(duration)
-    else if (kind < 4) this.#goAway(replacer, duration)
+    if (this.#prng.chance(0.5)) this.#stopServer(duration)
+    else this.#goAway(replacer, duration)
     await this.#pass(100)
     this.#restartServer()
+    const returned = others.map((machine) => this.#browsers.open(machine, this.#browsers.first, machine.tabs[0]))
+    await this.#pass(3_000)
+    void clientOf(this.#prng.pick(returned))?.forceNewCluster()
+    await this.#pass(2_000)
   }
 
   async #actFor(duration: Millis): Promise<void> {
