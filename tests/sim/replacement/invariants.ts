@@ -23,6 +23,7 @@ export const keyOf = (text: string): string => text.split(' ')[0]!
 
 export interface Change {
   readonly machine: SimMachine
+  readonly key: string
   readonly command: Extract<Command, { type: 'edit' | 'check' | 'delete' }>
   isAgreed: boolean
 }
@@ -66,9 +67,13 @@ export class LinkInvariants {
   /** Call often. `online`: the pages that reach the server. */
   check(online: readonly SimPage[]): void {
     const { simulation, pages } = this.#browsers
+    // If another user deleted an item too, a merge may attribute the deletion to either of them.
+    const deletions = this.changes.filter(({ machine, command }) => command.type === 'delete' && machine.index !== EXCLUDED)
+    const alsoDeleted = new Set(deletions.map(({ key }) => `deleted ${key}`))
     for (const { seat, name } of pages) {
       const replica = clientOf(seat)?.currentReplica
-      const intruder = replica?.link.predecessors && editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit))
+      const intruder =
+        replica?.link.predecessors && editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit) && !alsoDeleted.has(edit))
       if (intruder !== undefined) simulation.fail(NEEDS_CONSENT, `${name} has "${intruder}"`)
     }
     const before = this.#untold
@@ -123,10 +128,9 @@ export class LinkInvariants {
   }
 
   /** A change may also end as a conflict, be overwritten, or stay out together with its item. */
-  #hasChange({ agreed, conflicts }: ListReplica, { machine, command }: Change): boolean {
+  #hasChange({ agreed, conflicts }: ListReplica, { machine, key, command }: Change): boolean {
     const slot = agreed.order.find(command.id)
     if (slot === null || slot.deleted) return true
-    const key = keyOf(slot.item.text)
     if (this.authors.get(key) !== machine && this.#declined.has(`${machine.index} ${key}`)) return true
     if (conflicts.open.some(({ use }) => use.some((one) => 'id' in one && one.id === command.id))) return true
     return command.type === 'check' ? slot.item.done : command.type === 'edit' && slot.item.text !== key

@@ -143,7 +143,7 @@ class ReplacementRun {
     ])
     // A command that repeats another changes nothing, so the list does not record it as this user's.
     const isRepeat = command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
-    const change = { machine, command, isAgreed: false }
+    const change = { machine, key: keyOf(text), command, isAgreed: false }
     changes.push(change)
     this.#trace(tab, `changes ${keyOf(text)}: ${JSON.stringify(command)}`)
     void client.submit(packCommand(command)).then(({ ok }) => (change.isAgreed = ok && !isRepeat))
