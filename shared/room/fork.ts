@@ -19,9 +19,7 @@ export interface Loss {
  */
 export function supersedes(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   const current = { log: { snapshot: null, entries: [] }, replica: now }
-  const { forgottenAt } = now.table
-  // A session that `now` has forgotten may have had commands after the fork.
-  if (forgottenAt !== copy.replica.table.forgottenAt && (forgottenAt ?? 0) > sharedUntil(now, copy.replica)) return false
+  if (mayHaveForgottenCommands(now, copy.replica)) return false
   const [ours, theirs] = [lossOf(current, copy.replica), lossOf(copy, now)]
   if (ours.commands > 0 || !missingCommands(current, copy.replica).every(isFiller)) return false
   return theirs.commands > 0 || !missingCommands(copy, now).every(isFiller) || theirs.tasks > ours.tasks
@@ -41,9 +39,11 @@ export function lossOf(copy: Copy<RoomReplica>, now: RoomReplica): Loss {
     if (isTaskSession(session)) tasks += last - seen
     else commands += last - seen
   }
+  // A retry runs again only through the filler that took its original number.
+  const retries = new Set([...calls.values()].filter(isFiller).map((filler) => retryOf(filler).session))
   for (const call of calls.values()) {
     if (call.seq <= (seenUpTo.get(call.session) ?? Infinity)) continue
-    if (isFiller(call) || isRetry(call.session) || !now.isExpired(call.session)) commands--
+    if (isFiller(call) || (isRetry(call.session) ? retries.has(call.session) : !now.isExpired(call.session))) commands--
     // A leader of 0.4.0 numbers tasks in its page's session.
     if (isDueCommand(call)) tasks++
   }
@@ -59,6 +59,14 @@ export function lostIn(copy: Copy<RoomReplica>, now: RoomReplica): (command: Com
     if (seq > copy.replica.lastSeq(session) || calls.has(idOf(command)) || now.isExpired(session)) return false
     return seq > now.lastSeq(session) || (filled.has(idOf(command)) && now.lastSeq(retryOf(command).session) === 0)
   }
+}
+
+/** True if a session that `now` has forgotten may have had commands after the fork. */
+function mayHaveForgottenCommands(now: RoomReplica, other: RoomReplica): boolean {
+  const [ours, theirs] = [now.table.forgottenAt ?? 0, other.table.forgottenAt ?? 0]
+  if (ours === theirs || ours <= sharedUntil(now, other)) return false
+  const newest = now.history.records.findLast((record) => !isFiller(record))
+  return ours > theirs || newest === undefined || other.lastSeq(newest.session) < newest.seq
 }
 
 /** A log time up to which both replicas had one log: that of the newest command that both tables record with the same time. */

@@ -7,7 +7,7 @@ import { sessionName } from '../../shared/replica/session-name.ts'
 import { plain } from '../../shared/room/draft.ts'
 import { lossOf, lostIn, supersedes } from '../../shared/room/fork.ts'
 import { HISTORY_BYTES, type NumberedCall } from '../../shared/room/history.ts'
-import { missingCommands } from '../../shared/room/missing-commands.ts'
+import { missingCommands, retryOf } from '../../shared/room/missing-commands.ts'
 import { packCall } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packState, unpackState } from '../../shared/wire/snapshot.ts'
@@ -153,4 +153,22 @@ test('O20: a command from after the fork whose session counts as expired prevent
   const [old, newer] = [roomOverDays([1, 'ann'], [2, 'dan']), roomOverDays([1, 'ann'], [3, 'ben'], [40, 'cleo'])]
   expect([supersedes(newer, old.replica), supersedes(old, newer.replica)]).toEqual([false, false])
   expect(lossOf(old, newer.replica).commands).toBeGreaterThan(0)
+})
+
+test('O20: a retried command whose filler has left the history counts as lost', () => {
+  const copy = stateOnly(roomAfter(filler('ann', 1)), { history: null })
+  run(copy.replica, [{ ...callOf('ann', 1, 'one'), ...retryOf(filler('ann', 1)) }])
+  expect(lossOf(copy, roomAfter(filler('ann', 1))).commands).toBe(1)
+})
+
+test('O19: a room whose only live session has moved on fast-forwards, although both sides have expired sessions', () => {
+  const roomAfterDays = (...days: readonly number[]): RoomReplica => {
+    const room = roomAfter()
+    for (const [k, day] of days.entries()) {
+      room.apply({ index: room.lastApplied + 1, term: 1, time: day * 86_400_000, body: { type: 'noop' } })
+      run(room, [callOf('server', k + 1, day), ...(k < 2 ? [callOf(`visitor${k}`, 1, day)] : [])])
+    }
+    return room
+  }
+  expect(supersedes(stateOnly(roomAfterDays(1, 3, 20, 32, 34)), roomAfterDays(1, 3, 20, 32))).toBe(true)
 })
