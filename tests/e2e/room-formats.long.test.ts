@@ -82,9 +82,8 @@ test.each([
 ] as const)('O11, O13: builds %s and %s share a room of format 2, and each fires timers when it leads', async (first, second) => {
   // The timer makes each odd count even.
   const app = todosApp(1_000, 'timers: { count: ({ count }) => (count % 2 === 1 ? count : null) },')
-  // New browsers, because `settled` reads every stored room, and the earlier tests leave large ones.
-  const creator = await open(`creator-${first}`, first, '', app)
-  const joiner = await open(`joiner-${second}`, second, (await creator.view()).link, app)
+  const creator = await open('ada', first, '', app)
+  const joiner = await open('ben', second, (await creator.view()).link, app)
   await settled([creator, joiner], { voters: 2 })
   expect([await joiner.do('sort'), await joiner.do('count')]).toEqual([undefined, 1])
   for (const tab of [creator, joiner]) await until('the timer has fired', async () => (await tab.view()).state.count === 2)

@@ -130,10 +130,7 @@ export class RoomEnvironment {
   }
 }
 
-/**
- * Waits until every tab's browser has stored a configuration with this many voters, and no tab waits for anybody. Any stored room counts,
- * so use browsers that have no other room of this size.
- */
+/** Waits until every tab has stored a configuration with this many voters, and no tab waits for anybody. */
 export async function settled(tabs: readonly RoomTab[], { voters }: { readonly voters: number }): Promise<void> {
   for (const tab of tabs) {
     await until(`${tab.name} knows ${voters} voters`, async () => (await storedVoterCounts(tab.page)).includes(voters))

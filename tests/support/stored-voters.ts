@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { configurationIn } from '../../shared/supervisor/stored-log.ts'
 import { replay } from '../../shared/wire/journal-replay.ts'
 
-/** The number of voters in the newest configuration of each journal that the page's origin stores in a Storage Bucket. */
+/** The number of voters in the newest configuration of the tab's main node, for each room that the tab has opened. */
 export async function storedVoterCounts(page: Page): Promise<readonly number[]> {
   const journals = await page.evaluate(async () => {
     const { storageBuckets } = navigator as unknown as {
@@ -11,8 +11,10 @@ export async function storedVoterCounts(page: Page): Promise<readonly number[]> 
     }
     const result = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)))
+    const nodes = Object.entries<string>(sessionStorage).flatMap(([key, node]) => (key.startsWith('flotilla:node') ? node : []))
     const all = []
     for (const bucket of await storageBuckets.keys()) {
+      if (!nodes.some((node) => bucket.includes(node))) continue
       const { indexedDB: factory } = await storageBuckets.open(bucket)
       // Opening a missing database would create it.
       if (!(await factory.databases()).some(({ name }) => name === 'journal')) continue
