@@ -34,6 +34,25 @@ test.skipIf(!isPosix)(
   },
 )
 
+test('O19: a stale browser that only calls goOn gets the random number that the other side agreed on', async () => {
+  const app = SEATS.replace('commands: {', 'commands: { roll: (state) => (state.count = 1 + Math.random()),')
+  const ada = await environment.open('A', 'Ada', '', app)
+  const { link } = await ada.view()
+  const ben = await environment.open('B', 'Ben', link, app)
+  await settled([ada, ben], { voters: 2 })
+  await ben.page.goto('about:blank')
+  const rolled = await ada.do('roll')
+  await ada.page.close()
+
+  const stale = await environment.open('B', 'Ben', link, app)
+  await until('Ben waits for Ada', async () => (await stale.view()).waiting?.for === 'people')
+  await stale.goOn()
+  await settled([stale], { voters: 1 })
+  const again = await environment.open('A', 'Ada', link, app)
+  await until('Ben has a number', async () => (await stale.view()).state.count > 0)
+  for (const tab of [stale, again]) await expect.poll(async () => (await tab.view()).state.count).toBe(rolled)
+})
+
 test('a tab with a newer room version upgrades the state, and the older tab is asked to reload', async () => {
   const old = await environment.open('A', 'Ada')
   const { link } = await old.view()
