@@ -447,7 +447,9 @@ export interface State {
   /** The log time by which the last command of this session was applied. */
   usedAt(session: string): number
   /** Present in a state of which only some commands may be merged. The others count as seen, and never win. */
-  isWithheld?(id: CommandId): boolean
+  readonly isWithheld?: (id: CommandId) => boolean
+  /** The commands about which the session table misleads. See orphaned-edits.ts. */
+  readonly corrections?: ReadonlyMap<CommandId, HasSeen>
 }
 
 /** Whether a state has seen a command. */
@@ -456,6 +458,8 @@ export type HasSeen = 'yes' | 'no' | 'unsure'
 /** Whether `by` has seen the command `id` that the state `of` refers to. Everything applied before log time `shared` is in both states. */
 function hasSeen(by: State, id: CommandId, of: State, shared: number): HasSeen {
   if (of.isWithheld?.(id) === true) return 'yes'
+  const corrected = by.corrections?.get(id)
+  if (corrected !== undefined) return corrected
   const [session, seq] = sessionOf(id) ?? [id, 0]
   // If it was refused, the two states have different values from the same command.
   if (by.lastSeq(session) >= seq) return by.resultOf(session, seq)?.ok === false ? 'unsure' : 'yes'

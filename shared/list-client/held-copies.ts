@@ -89,6 +89,12 @@ export class HeldCopies {
     if (!this.#isClosed) this.#client.reconcile()
   }
 
+  /** The changes in these held copies. Null until all have been compared with the list. */
+  changesIn(held: readonly NodeRecord[]): readonly WithheldChange[] | null {
+    const changes = held.map(({ node }) => this.#copies.get(node)?.compared?.changes)
+    return changes.every((some) => some !== undefined) ? changes.flat() : null
+  }
+
   /** Call with the list's registry records whenever they are read. */
   handleRecords(records: readonly NodeRecord[]): void {
     if (this.#cancelPoll === null && records.some(isHeld)) this.#pollAfter(0)

@@ -9,9 +9,9 @@ import { List } from '../list/list.ts'
 import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
 import { isSessionOf, personOf } from '../replica/session-name.ts'
+import type { SessionRow } from '../replica/sessions.ts'
+import { isOrphaned, PROPERTIES, sessionQueriesOf } from './orphaned-edits.ts'
 import type { CopiedState } from './union-plan.ts'
-
-export const PROPERTIES = ['text', 'done', 'holder', 'place', 'presence'] as const
 
 const SET_BY_EVENT: Readonly<Record<HistoryEvent['did'], keyof Setters>> = {
   edited: 'text',
@@ -22,9 +22,6 @@ const SET_BY_EVENT: Readonly<Record<HistoryEvent['did'], keyof Setters>> = {
   deleted: 'presence',
   restored: 'presence',
 }
-
-/** The `personOf` id of a command's author. */
-export const authorOf = (id: CommandId): string => personOf(sessionOf(id)?.[0] ?? id)
 
 export class OwnEdits {
   readonly old: CopiedState
@@ -61,13 +58,11 @@ export class OwnEdits {
       agreed: List.of({ ...whole, items, tombstones, past: past ?? new ListHistory() }),
       level: old.level,
       time: old.time,
-      table: { ...old.table, sessions: old.table.sessions.filter(([session]) => isSessionOf(this.#person, session)) },
+      // The copy's expiry mark would make the list refuse other people's sessions too.
+      table: { forgottenAt: null, sessions: this.#ownSessions() },
       conflicts: new Conflicts().merged([{ open, closed: [] }])!, // A subset stays within the limits.
       isWithheld: this.isWithheld,
-      lastSeq: (session) => old.lastSeq(session),
-      isExpired: (session) => old.isExpired(session),
-      resultOf: (session, seq) => old.resultOf(session, seq),
-      usedAt: (session) => old.usedAt(session),
+      ...sessionQueriesOf(old),
     }
   }
 
@@ -87,15 +82,29 @@ export class OwnEdits {
     return own
   }
 
+  /** Those that have expired in the copy are rebuilt from its items, so that the list does not apply their commands twice. */
+  #ownSessions(): readonly SessionRow[] {
+    const { old } = this
+    const expired = new Map<string, number>()
+    for (const id of allSlots(old.agreed.order).flatMap((slot) => [slot.item.id, ...PROPERTIES.map((what) => changedBy(slot, what))])) {
+      const [session, seq] = sessionOf(id) ?? [id, 0]
+      if (old.isExpired(session) && seq > (expired.get(session) ?? 0)) expired.set(session, seq)
+    }
+    const rebuilt = [...expired].map(([session, last]): SessionRow => [session, last, last, old.usedAt(session), []])
+    return [...rebuilt, ...old.table.sessions].filter(([session]) => isSessionOf(this.#person, session))
+  }
+
   /** The last value that a withheld command overwrote. Null if the history lacks it, or the list has it. */
   #overwritten({ item: { id, revision, text }, setBy }: Slot, what: keyof Setters): NewSlot | null {
     const events = (this.old.agreed.past?.of(id) ?? []).filter(({ did }) => SET_BY_EVENT[did] === what)
     const at = events.findLastIndex(({ by }) => !this.isWithheld(by))
     const event = events[at]
-    if (event === undefined || (this.#isInList(event.by) && this.now.agreed.order.find(id) !== null)) return null
+    if (event === undefined) return null
     const { did, by } = event
     const item = { id, revision, text: events[at + 1]?.was ?? text, done: did === 'finished', ...(did === 'took' && { holder: by }) }
-    return { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
+    const value = { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
+    const isSeen = this.#isInList(by) && this.now.agreed.order.find(id) !== null
+    return isSeen && !isOrphaned(value, what, this.old, this.now, this.#person) ? null : value
   }
 
   /** Null if the first text is needed, and the history may have evicted it. */

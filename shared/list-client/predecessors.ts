@@ -17,9 +17,10 @@ import { predecessorProof, successorId } from '../wire/link-proofs.ts'
 import { isHeld, type HeldCopies } from './held-copies.ts'
 import { factIn, isLinkRecord, putFact } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
+import { authorOf } from './orphaned-edits.ts'
 import { copyIfIncomplete } from './own-copy.ts'
-import { authorOf } from './own-edits.ts'
 import { copySession } from './successor.ts'
+import { mayFollow, type WithheldChange } from './withheld-changes.ts'
 
 export interface MergingClient {
   readonly host: Host
@@ -56,11 +57,15 @@ export class PredecessorMerger {
   async merge(secret: string, createSecret: () => string): Promise<boolean> {
     const { predecessors = [] } = this.#client.currentReplica.link
     if (predecessors.at(-1)?.[0] !== successorId(secret)) return true
-    let isComplete = true
-    for (const list of await this.#options.registry.lists()) {
+    const earlier = (await this.#options.registry.lists()).flatMap((list) => {
       const found = predecessors.find(([successor, proof]) => predecessorProof(list.secret, successor) === proof)
-      if (found !== undefined && list.secret !== secret && !(await this.#mergeList(list, found[0], createSecret))) isComplete = false
-    }
+      return found === undefined || list.secret === secret ? [] : { list, successor: found[0] }
+    })
+    // All nodes move first, because the copy that a link's pending commands build on may be stored under a later link.
+    let hasAllNodes = true
+    for (const { list, successor } of earlier) if (!(await this.#moveNodes(list, successor, createSecret))) hasAllNodes = false
+    let isComplete = true
+    for (const { list, successor } of earlier) if (!(await this.#finishList(list, successor, hasAllNodes))) isComplete = false
     this.#client.heldCopies.handleRecords(await this.#options.registry.nodes(this.#options.room))
     return isComplete
   }
@@ -69,14 +74,10 @@ export class PredecessorMerger {
     this.#held.releaseAll()
   }
 
-  async #mergeList(list: ListRecord, successor: string, createSecret: () => string): Promise<boolean> {
+  async #moveNodes(list: ListRecord, successor: string, createSecret: () => string): Promise<boolean> {
     const old = list.room
     const { registry, room } = this.#options
     const records = await registry.nodes(old)
-    const redirect = async (): Promise<void> => {
-      await putFact(registry, old, 'replaced', successor)
-      await putFact(registry, old, 'successor', room)
-    }
     if (factIn(records, 'successor') !== room) {
       const lock = `replace:${old}`
       if (!(await this.#held.take(lock, 0))) return false
@@ -85,22 +86,35 @@ export class PredecessorMerger {
         if (factIn(await registry.nodes(old), 'successor') !== room)
           await copyIfIncomplete(this.#options, old, this.#client.currentReplica, createSecret)
         // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
-        await redirect()
+        await this.#redirect(old, successor)
       } finally {
         this.#held.release(lock)
       }
     }
     let hasAllNodes = true
     for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record, list))) hasAllNodes = false
-    const isAsking = (await registry.nodes(room)).some(isHeld)
+    return hasAllNodes
+  }
+
+  /** Moves the pending commands and forgets the old list. Returns false if that must wait. */
+  async #finishList(list: ListRecord, successor: string, hasAllNodes: boolean): Promise<boolean> {
+    const old = list.room
+    const { registry, room } = this.#options
+    const held = (await registry.nodes(room)).filter(isHeld)
     // Pending commands may build on edits that only an old log has.
     const isMerged = await this.#areLogsMerged()
-    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old, isAsking))) return false
+    if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old, held))) return false
     if (!(await registry.nodes(old)).every(isLinkRecord)) return false
     await registry.forgetList(old)
-    await redirect()
+    await this.#redirect(old, successor)
     this.merged = [...this.merged, { record: list, edits: this.#edits.get(old) ?? 0 }]
     return true
+  }
+
+  async #redirect(old: string, successor: string): Promise<void> {
+    const { registry, room } = this.#options
+    await putFact(registry, old, 'replaced', successor)
+    await putFact(registry, old, 'successor', room)
   }
 
   /** Returns false if another tab runs the node. */
@@ -133,16 +147,17 @@ export class PredecessorMerger {
   }
 
   /**
-   * Returns false if another tab still has one of the sessions, or if a command changes an item that the user may yet accept. The locks stay
-   * with this tab, which completes the commands (C5).
+   * Returns false if another tab still has one of the sessions, or if a command depends on a change that the user may yet accept. The locks
+   * stay with this tab, which completes the commands (C5).
    */
-  async #moveSessions(old: string, isAsking: boolean): Promise<boolean> {
+  async #moveSessions(old: string, held: readonly NodeRecord[]): Promise<boolean> {
     const { outbox, room, clock } = this.#options
     for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session))))
       if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false
     // Read again, because the closing page may have kept writing until this tab got the lock.
     const sessions = (await outbox.sessions(old)).map((stored) => withKnownAnchors(stored, this.#client.currentReplica))
-    if (isAsking && sessions.some((stored) => needsWithheldItem(stored, this.#client.currentReplica))) return false
+    const changes = this.#client.heldCopies.changesIn(held)
+    if (held.length > 0 && sessions.some((stored) => needsAnswer(stored, this.#client.currentReplica, changes))) return false
     for (const stored of sessions) {
       if (!this.#held.has(sessionLock(stored.session))) return false
       await copySession(outbox, room, stored)
@@ -163,8 +178,10 @@ function isWithheld(item: ItemId | null | undefined, session: string, list: List
   return typeof item === 'string' && item !== END && authorOf(item) !== personOf(session) && list.agreed.order.find(item) === null
 }
 
-function needsWithheldItem({ session, commands }: OutboxSession, list: ListReplica): boolean {
+/** `changes` is null while the withheld changes are unknown. */
+function needsAnswer({ session, commands }: OutboxSession, list: ListReplica, changes: readonly WithheldChange[] | null): boolean {
   const pending = commands.flatMap(({ seq, command }) => (seq > list.lastSeq(session) ? (list.readOwn(command) ?? []) : []))
+  if (pending.some((command) => changes?.some((change) => mayFollow(command, change)) ?? true)) return true
   return pending.flatMap(itemsOf).some((item) => isWithheld(item, session, list))
 }
 

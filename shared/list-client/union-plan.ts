@@ -1,18 +1,18 @@
 /** Builds the union commands that merge an old copy's unseen changes into the list (see list/union.ts). */
 import { CONFLICT_LEVEL, LIMITS, PAST_LEVEL, SECTION_LEVEL } from '../limits.ts'
-import { commandId, levelOf, sessionOf } from '../list/commands.ts'
+import { levelOf, sessionOf } from '../list/commands.ts'
 import type { CommandId, CommandResult } from '../list/commands.ts'
-import { hashOf } from '../list/conditions.ts'
 import type { Conflict, Conflicts, RecordedConflict } from '../list/conflicts.ts'
 import type { LinkHistory } from '../list/replacement.ts'
 import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand, UnionPart } from '../list/union.ts'
-import { isSessionOf, ownerFor, personOf, sessionName } from '../replica/session-name.ts'
+import { isSessionOf } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts, recordOf } from './conflict-plan.ts'
 import { lostTakes } from './conflicts.ts'
 import { diffLists, type State } from './diff.ts'
+import { reissue, withOrphansUnseen } from './orphaned-edits.ts'
 
 export interface CopiedState extends State {
   readonly table: SessionTable
@@ -55,10 +55,13 @@ export function unionOf(
   person?: string,
   level = now.level,
 ): UnionPlan {
-  const { commands: untimed, order, conflicts, causes } = diffLists(old, now, shared)
+  const successor = now.link?.predecessors?.at(-1)?.[0]
+  const isFromEarlierLink = successor !== undefined && successor !== old.link?.predecessors?.at(-1)?.[0]
+  const [copy, list] = isFromEarlierLink && person !== undefined ? withOrphansUnseen(old, now, person) : [old, now]
+  const { commands: untimed, order, conflicts, causes } = diffLists(copy, list, shared)
   const timed =
     now.level < PAST_LEVEL ? untimed : untimed.flatMap((one) => withEarlierTexts(one, old, now)).map((one) => withTime(one, old))
-  const { commands, sessions: reissued } = now.link?.predecessors === undefined ? { commands: timed, sessions: [] } : reissue(timed, now)
+  const { commands, sessions: reissued } = successor === undefined ? { commands: timed, sessions: [] } : reissue(timed, list)
 
   const retakes = person === undefined ? [] : lostTakes(conflicts, now.agreed, person)
   const found = new Map([...causes].flatMap(([one, by]) => (retakes.includes(one) ? [] : [[one, recordOf(one, by)] as const])))
@@ -115,28 +118,6 @@ function withEarlierTexts({ id, command }: IdentifiedCommand, old: CopiedState, 
     from = by
   }
   return [...earlier, { id, command: { ...command, back: { from, to: back.to } } }]
-}
-
-/**
- * Under a new link, a person's edits may be merged before the item that they changed (G25). The list then counts them as seen and would
- * skip them, so they follow the item under new ids, in a new session of their author.
- */
-function reissue(
-  all: readonly IdentifiedCommand[],
-  now: CopiedState,
-): { readonly commands: readonly IdentifiedCommand[]; readonly sessions: readonly SessionRow[] } {
-  const added = new Set(all.flatMap(({ id, command }) => (command.type === 'add' ? id : [])))
-  const unique = hashOf([...added].join()).toString(36)
-  const counts = new Map<string, number>()
-  const commands = all.map(({ id, command }) => {
-    const [original, seq] = sessionOf(id) ?? [id, Infinity]
-    if (!('id' in command) || !added.has(command.id) || now.lastSeq(original) < seq) return { id, command }
-    const session = sessionName(now.time, ownerFor(personOf(original), unique))
-    const next = (counts.get(session) ?? 0) + 1
-    counts.set(session, next)
-    return { id: commandId(session, next), command }
-  })
-  return { commands, sessions: [...counts].map(([session, last]) => [session, last, last, now.time, []]) }
 }
 
 /** Adds the command's timestamp, if the old copy's history has it. */

@@ -1,18 +1,21 @@
 /** Describes what a copy would change in the list beyond the user's own edits, so that the user can decide about it (G25). */
-import type { CommandId } from '../list/commands.ts'
+import type { Command, CommandId, ItemId } from '../list/commands.ts'
 import { textOf } from '../list/conflicts.ts'
 import type { HistoryEvent } from '../list/history.ts'
 import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
 import { personOf } from '../replica/session-name.ts'
 import { aboveIn, diffLists } from './diff.ts'
-import { authorOf, OwnEdits, PROPERTIES } from './own-edits.ts'
+import { authorOf, PROPERTIES } from './orphaned-edits.ts'
+import { OwnEdits } from './own-edits.ts'
 import type { CopiedState } from './union-plan.ts'
 
 type Verb = HistoryEvent['did'] | 'added' | 'moved' | 'renamed' | 'sorted' | 'cleared'
 
 /** What happened to one item, or to the list as a whole. */
 export interface WithheldChange {
+  /** Present if the copy has the item. */
+  readonly item?: ItemId
   /** The item's text or the list's name, as the copy has it. */
   readonly text: string
   /** The text that it would replace, if that is another. */
@@ -24,10 +27,15 @@ export interface WithheldChange {
 export function withheldChanges(old: CopiedState, now: CopiedState, person: string): readonly WithheldChange[] {
   const edits = new OwnEdits(old, now, person)
   if (!edits.withholdsAny) return []
-  const items = allSlots(old.agreed.order).map((slot) => itemChange(edits, slot))
+  const items = allSlots(old.agreed.order).map((slot) => ({ item: slot.item.id, ...itemChange(edits, slot) }))
   return [...listChanges(edits), ...items, ...evictedDeletions(edits), ...losingTexts(edits, person)].filter(
     ({ events }) => events.length > 0,
   )
+}
+
+/** True if the command may have been made in response to the change, and so must not be applied before it. */
+export function mayFollow(command: Command, { item, events }: WithheldChange): boolean {
+  return 'id' in command ? command.id === item : command.type === 'rename' && events.some(({ did }) => did === 'renamed')
 }
 
 function listChanges({ old: { agreed: old }, now: { agreed: now }, isWithheld }: OwnEdits): readonly WithheldChange[] {

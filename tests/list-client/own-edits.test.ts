@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { LIMITS, SESSIONS } from '../../shared/limits.ts'
 import { OwnEdits } from '../../shared/list-client/own-edits.ts'
+import { shownTo } from '../../shared/list-client/shown-conflicts.ts'
 import { unionOf } from '../../shared/list-client/union-plan.ts'
 import { withheldChanges } from '../../shared/list-client/withheld-changes.ts'
 import { commandId, END, type Command, type CommandResult } from '../../shared/list/commands.ts'
@@ -41,7 +42,8 @@ function fork(steps: readonly ModelStep[] = []): { old: Copy; now: Copy } {
 function merge(old: Copy, now: Copy, person?: string): void {
   const { replica } = old.clone()
   for (let round = 0; round < 4; round++) {
-    const plan = unionOf(person === undefined ? replica : new OwnEdits(replica, now.replica, person).state(), now.replica, 0)
+    const copy = person === undefined ? replica : new OwnEdits(replica, now.replica, person).state()
+    const plan = unionOf(copy, now.replica, 0, false, person ?? BEN)
     if (plan.commands.length === 0) return
     now.merge(old, sessionName(now.replica.time, `union-${now.replica.lastApplied}`), plan)
   }
@@ -101,6 +103,92 @@ test('G25: the user’s tick of another person’s item follows when that person
   expect(question(old, now)).toEqual(['tea: cleo added, ben finished'])
   merge(old, now, CLEO)
   expect([now.texts, now.replica.conflicts.open, question(old, now)]).toEqual([['tea✓', 'milk', 'eggs'], [], []])
+})
+
+const TEA = commandId(CLEO, 1)
+const editTea = (text: string, revision = 1): Command => ({ type: 'edit', id: TEA, revision, text })
+
+/** Ben's edits are merged before Cleo brings her item. Her copy has his commands `seen`, but none of `missed`. */
+function teaArrivesLate(seen: readonly Command[], ...missed: readonly (readonly [string, Command])[]): { old: Copy; now: Copy } {
+  const { old, now } = fork()
+  submit(old, CLEO, add('tea'))
+  for (const command of seen) submit(old, BEN, command)
+  const ofCleo = old.clone()
+  for (const [person, command] of missed) submit(old, person, command)
+  merge(old, now, BEN)
+  merge(ofCleo, now, CLEO)
+  return { old, now }
+}
+
+function offeredToBen({ replica: { conflicts, agreed } }: Copy): readonly Command[] {
+  return shownTo({ person: BEN, present: new Set([ANN, CLEO]) }, conflicts.open, agreed).flatMap(({ use }) => use)
+}
+
+test.each<Command>([
+  editTea('green tea'),
+  { type: 'check', id: TEA, done: true },
+  { type: 'delete', id: TEA },
+  { type: 'move', id: TEA, after: EGGS },
+  { type: 'take', id: TEA, taken: true, from: null },
+  { type: 'convert', id: TEA, heading: true },
+])('G25: the user’s $type takes effect after the item has come from a copy that lacks it', (command) => {
+  const { old, now } = teaArrivesLate([], [BEN, command])
+  merge(old, now, BEN)
+  expect([now.replica.agreed.view(), now.replica.conflicts.open]).toEqual([old.replica.agreed.view(), []])
+})
+
+test('G25: the user’s text of a late item arrives although another person overwrote it', () => {
+  const { old, now } = teaArrivesLate([], [BEN, editTea('green tea')], [EVE, editTea('spam', 2)])
+  merge(old, now, BEN)
+  expect(now.texts).toEqual(['green tea', 'milk', 'eggs'])
+})
+
+test.each<Command>([editTea('coffee'), { type: 'delete', id: TEA }])(
+  'G25: the user’s text of a late item conflicts with a concurrent $type',
+  (command) => {
+    const { old, now } = teaArrivesLate([], [BEN, editTea('green tea')])
+    submit(now, ANN, command)
+    merge(old, now, BEN)
+    expect(offeredToBen(now)).toContainEqual(expect.objectContaining({ text: 'green tea' }))
+  },
+)
+
+test.each<[Command, Command]>([
+  [editTea('mint tea', 2), editTea('green tea')],
+  [
+    { type: 'check', id: TEA, done: false },
+    { type: 'check', id: TEA, done: true },
+  ],
+  [
+    { type: 'restore', id: TEA },
+    { type: 'delete', id: TEA },
+  ],
+])('G25: the user’s last $type takes effect after the item has come with an earlier change of theirs', (last, earlier) => {
+  const { old, now } = teaArrivesLate([earlier], [BEN, last])
+  merge(old, now, BEN)
+  expect([now.texts, now.replica.conflicts.open]).toEqual([old.texts, []])
+})
+
+test('G25: changes that followed a late item are not repeated after somebody has overwritten them', () => {
+  const { old, now } = teaArrivesLate([editTea('green tea')], [BEN, { type: 'check', id: TEA, done: true }])
+  merge(old, now, BEN)
+  submit(now, ANN, editTea('coffee', 2))
+  submit(now, ANN, { type: 'check', id: TEA, done: false })
+  merge(old, now, BEN)
+  expect([now.texts, now.replica.conflicts.open]).toEqual([['coffee', 'milk', 'eggs'], []])
+})
+
+test('G25: merging the user’s edits expires nobody else’s session, and the user’s expired commands count as applied', () => {
+  const { old, now } = fork()
+  submit(old, BEN, add('door code'))
+  for (const text of ['one', 'two', 'three']) {
+    submit(old, CLEO, add(text))
+    old.pass(SESSIONS.idle * 0.6)
+  }
+  merge(old, now, BEN)
+  merge(old, now, CLEO)
+  expect([contentsOf(now), now.replica.conflicts.open]).toEqual([contentsOf(old), []])
+  expect([old.replica.isExpired(BEN), now.replica.lastSeq(BEN)]).toEqual([true, 1])
 })
 
 test('G25: a deletion whose tombstone was evicted is withheld too', () => {
@@ -165,6 +253,21 @@ test('G25: if all people bring their own edits, the list has each value of the c
     const { old, now } = fork(before)
     play(old, there, [BEN, EVE, CLEO])
     for (const person of [BEN, EVE, CLEO]) merge(old, now, person)
+    if (now.replica.conflicts.isEmpty) expect(contentsOf(now)).toEqual(contentsOf(old))
+  })
+  fc.assert(property, RUNS)
+})
+
+test('G25: if another person brings an earlier copy between two merges of the user’s, the list has each value, or a conflict', () => {
+  const property = fc.property(steps, steps, (together, alone) => {
+    const { old, now } = fork()
+    submit(old, CLEO, add('tea'))
+    play(old, together, [BEN, CLEO])
+    const ofCleo = old.clone()
+    play(old, alone, [BEN])
+    merge(old, now, BEN)
+    merge(ofCleo, now, CLEO)
+    merge(old, now, BEN)
     if (now.replica.conflicts.isEmpty) expect(contentsOf(now)).toEqual(contentsOf(old))
   })
   fc.assert(property, RUNS)

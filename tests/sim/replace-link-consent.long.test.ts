@@ -23,8 +23,8 @@ async function replace(all: LinkBrowsers, tab: BrowserTab): Promise<string> {
   return all.secretOf(all.open(all.machines[0]!, successorOf(tab)!, tab))
 }
 
-/** `pending`: an edit about Eve's item that Ben makes without a majority. */
-async function benOpensNewLink(pending?: (item: string) => Command) {
+/** `pending`: an edit about the item that Eve added or deleted, which Ben makes without a majority. */
+async function benOpensNewLink(pending?: (added: string, deleted: string) => Command) {
   const all = new LinkBrowsers(3)
   onTestFinished(() => expect(all.simulation.violation).toBeNull())
   const ann = await all.createList()
@@ -38,13 +38,14 @@ async function benOpensNewLink(pending?: (item: string) => Command) {
   void clientOf(ann)!.forceNewCluster()
   await all.pass(1_000)
   const secret = await replace(all, ann)
-  submit(eve, { type: 'delete', id: idOf(eve, 'milk') })
+  const milk = idOf(eve, 'milk')
+  submit(eve, { type: 'delete', id: milk })
   all.add(eve, 'from Eve')
   all.add(ben, 'door code')
   await all.pass(5_000)
   eve.page!.crash()
   await all.pass(5_000)
-  if (pending !== undefined) submit(ben, pending(idOf(ben, 'from Eve')))
+  if (pending !== undefined) submit(ben, pending(idOf(ben, 'from Eve'), milk))
   await all.pass(500)
   reconnect()
   all.open(phone, secret, ben)
@@ -92,4 +93,20 @@ test('G25: a pending edit of another person’s item waits until that item is ac
   answer(ben, true)
   await all.pass(5_000)
   expect(textsOf(ann)).toEqual(['door code', 'from Ben'])
+})
+
+test('G25: a pending restore does not overtake the deletion that it reverts', async () => {
+  const { all, ann, ben } = await benOpensNewLink((_, id) => ({ type: 'restore', id }))
+  answer(ben, true)
+  await all.pass(5_000)
+  expect(textsOf(ann)).toContain('milk')
+})
+
+test('G25: a pending edit still waits for the answer after a second replacement', async () => {
+  const { all, ann, ben, phone } = await benOpensNewLink((_, id) => ({ type: 'restore', id }))
+  all.open(phone, await replace(all, ann), ben)
+  await all.pass(5_000)
+  answer(ben, true)
+  await all.pass(5_000)
+  expect(textsOf(ann)).toContain('milk')
 })

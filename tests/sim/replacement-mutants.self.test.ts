@@ -14,6 +14,12 @@ test.each<[string, string, Patch]>([
   ['pages do not tell a restarted server again', IS_TOLD, patch('marker-exchange', 'this.#send([...this.#known])', 'undefined')],
   ['declined edits are merged', NEEDS_CONSENT, patch('held-copies', "isAccepted ? 'all' : 'own'", "'all'")],
   ['accepted edits are dropped', NOTHING_LOST, patch('held-copies', "isAccepted ? 'all' : 'own'", "'own'")],
+  [
+    'an edit that was merged before its item counts as seen',
+    NOTHING_LOST,
+    patch('union-plan', 'withOrphansUnseen(old, now, person)', '[old, now]'),
+  ],
+  ['a pending edit overtakes a withheld one', NOTHING_LOST, patch('predecessors', 'mayFollow(command, change)', 'false')],
 ])('the simulation of replaced links finds a violation if %s', async (_, invariant, mutant) => {
   const results = await searchReplacementSeeds([mutant], MUTANT_SEEDS)
   expect(results.at(-1)?.violation?.invariant).toBe(invariant)

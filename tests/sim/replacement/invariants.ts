@@ -28,10 +28,16 @@ export interface Change {
   isAgreed: boolean
 }
 
+/** A change after which nobody touches the item, so it must take effect, and a conflict is not enough. */
+interface LastChange extends Pick<Change, 'machine' | 'key'> {
+  readonly command: Change['command'] | Extract<Command, { type: 'restore' }>
+}
+
 export class LinkInvariants {
   /** By the item's key. */
   readonly authors = new Map<string, SimMachine>()
   readonly changes: Change[] = []
+  readonly lastChanges: LastChange[] = []
   readonly answers = { accepted: 0, declined: 0 }
   readonly #browsers: LinkBrowsers
   /** The excluded person's edits that a successor started with, or that a user was shown and accepted. */
@@ -111,7 +117,9 @@ export class LinkInvariants {
     const accepted = this.#acceptedItems.flatMap(([key, by]) => (by === machine ? key : []))
     const missing = [...own, ...accepted].filter((key) => !lists.some((list) => this.#hasItem(list, key)))
     if (missing.length > 0) return `it lacks ${missing.join()}`
-    const lost = this.changes.find((one) => one.machine === machine && one.isAgreed && !lists.some((list) => this.#hasChange(list, one)))
+    const lost =
+      this.lastChanges.find((one) => one.machine === machine && !lists.some((list) => this.#showsChange(list, one))) ??
+      this.changes.find((one) => one.machine === machine && one.isAgreed && !lists.some((list) => this.#hasChange(list, one)))
     return lost === undefined ? null : `it lacks ${JSON.stringify(lost.command)}`
   }
 
@@ -125,6 +133,15 @@ export class LinkInvariants {
     const slot = allSlots(agreed.order).find(({ item }) => keyOf(item.text) === key)
     if (slot === undefined) return conflicts.open.some((conflict) => keyOf(textOf(conflict)) === key)
     return !slot.deleted || this.changes.some(({ command }) => command.type === 'delete' && command.id === slot.item.id)
+  }
+
+  /** A user who declines gives up the changes that depend on the declined ones. */
+  #showsChange({ agreed }: ListReplica, { machine, key, command }: LastChange): boolean {
+    if (this.#declined.has(`${machine.index} ${key}`)) return true
+    const slot = agreed.order.find(command.id)
+    if (slot === null || slot.deleted) return command.type === 'delete'
+    if (command.type === 'edit') return slot.item.text === command.text
+    return command.type === 'check' ? slot.item.done === command.done : command.type === 'restore'
   }
 
   /** A change may also end as a conflict, be overwritten, or stay out together with its item. */

@@ -4,6 +4,7 @@
  */
 import type { Millis } from '../../../shared/host/ports.ts'
 import type { ListClient } from '../../../shared/list-client/list-client.ts'
+import type { Command, ItemId } from '../../../shared/list/commands.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { BrowserTab } from '../../../shared/sim/page.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
@@ -23,6 +24,14 @@ export interface ReplacementResult {
 }
 
 const FAULT_PHASE_MS: Millis = 40_000
+/** Starts the texts of the items that random edits leave alone. */
+const RESERVED = 'reserved-'
+
+const changesOf = (id: ItemId, revision: number, text: string): readonly Change['command'][] => [
+  { type: 'edit', id, revision, text },
+  { type: 'check', id, done: true },
+  { type: 'delete', id },
+]
 
 export function runReplacementSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<ReplacementResult> {
   return new ReplacementRun(new LinkBrowsers(seed, trace)).run()
@@ -52,6 +61,7 @@ class ReplacementRun {
     while (machines.length <= EXCLUDED) browsers.open(browsers.newMachine(), browsers.first)
     await browsers.pass(4_000)
     if (simulation.options.seed % 4 !== 0) await this.#replaceUnnoticed()
+    if (simulation.options.seed % 4 === 3) await this.#buildOnOthersEdits()
     await this.#actFor(FAULT_PHASE_MS)
     for (const machine of machines.slice(EXCLUDED)) for (const page of machine.pages) page.leave()
     await this.#settle(machines.slice(0, EXCLUDED))
@@ -86,6 +96,44 @@ class ReplacementRun {
     await this.#pass(3_000)
     void clientOf(this.#prng.pick(returned))?.forceNewCluster()
     await this.#pass(2_000)
+  }
+
+  /**
+   * Under the old link, a user changes an item whose author has left, and reverts a change of the excluded person without a majority. Both
+   * users then open the new link. Random edits leave these two items alone, so their outcome is known exactly.
+   */
+  async #buildOnOthersEdits(): Promise<void> {
+    const [browsers, prng] = [this.#browsers, this.#prng]
+    const { machines, simulation } = browsers
+    const [replacer, author, user, excluded] = machines as [SimMachine, SimMachine, SimMachine, SimMachine] // `run` has created them.
+    const submit = async ({ tabs }: SimMachine, command: Command): Promise<ItemId | null> => {
+      let item: ItemId | null = null
+      void clientOf(tabs[0]!)
+        ?.submit(packCommand(command))
+        .then((result) => (item = result.ok ? result.id : null))
+      await browsers.pass(3_000, () => item !== null)
+      await this.#pass(300)
+      return item
+    }
+    const late = await submit(author, { type: 'add', after: null, text: `${RESERVED}late` })
+    const id = await submit(user, { type: 'add', after: null, text: `${RESERVED}reverted` })
+    if (late === null || id === null) return
+    for (const page of author.pages) page.leave()
+    const change = prng.pick(changesOf(late, 1, `${RESERVED}late edited`))
+    if ((await submit(user, change)) === null) return
+    this.#invariants.lastChanges.push({ machine: user, key: `${RESERVED}late`, command: change })
+    const isTick = prng.chance(0.5)
+    await submit(excluded, isTick ? { type: 'check', id, done: true } : { type: 'delete', id })
+    for (const page of excluded.pages) page.crash()
+    if (clientOf(user.tabs[0]!)?.link.isReplaced !== false) return
+    const revert: Command = isTick ? { type: 'check', id, done: false } : { type: 'restore', id }
+    await submit(user, revert)
+    this.#invariants.lastChanges.push({ machine: user, key: `${RESERVED}reverted`, command: revert })
+    await this.#pass(Math.max(0, this.#sharesFrom - simulation.now))
+    for (const machine of [replacer, ...(prng.chance(0.8) ? [user, author] : [author, user])]) {
+      this.#openNewest(machine, machine.tabs[0]!)
+      await this.#pass(prng.between(500, 5_000))
+    }
   }
 
   async #actFor(duration: Millis): Promise<void> {
@@ -125,7 +173,7 @@ class ReplacementRun {
   #edit(machine: SimMachine, tab: BrowserTab, client: ListClient): void {
     if (client.link.isReplaced) return
     const { authors, changes } = this.#invariants
-    const { items } = client.replica.agreed.view()
+    const items = client.replica.agreed.view().items.filter(({ text }) => !text.startsWith(RESERVED))
     const kind = this.#prng.below(20)
     if (kind < 10 || items.length === 0) {
       const key = `item-${authors.size}`
@@ -136,11 +184,7 @@ class ReplacementRun {
     const { id, revision, text } = this.#prng.pick(items)
     if (kind === 10) return void client.submit(packCommand({ type: 'rename', name: `name-${this.#prng.below(1e9)}` }))
     if (kind === 11) return void client.submit(packCommand({ type: 'move', id, after: null }))
-    const command = this.#prng.pick<Change['command']>([
-      { type: 'edit', id, revision, text: `${keyOf(text)} ${changes.length} ${personOn(machine.index)}` },
-      { type: 'check', id, done: true },
-      { type: 'delete', id },
-    ])
+    const command = this.#prng.pick(changesOf(id, revision, `${keyOf(text)} ${changes.length} ${personOn(machine.index)}`))
     // A command that repeats another changes nothing, so the list does not record it as this user's.
     const isRepeat = command.type !== 'edit' && changes.some((one) => one.command.type === command.type && one.command.id === id)
     const change = { machine, key: keyOf(text), command, isAgreed: false }
