@@ -220,7 +220,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   async #fastForward(from: NodeSupervisor<R, M>, log: StoredLog, cluster: ClusterId): Promise<void> {
     if (this.#isBusy || this.#hasLeft || from !== this.#supervisor) return
     this.#isBusy = true
-    const place = { cluster, epoch: this.#epoch + 1 }
+    const place = { cluster, epoch: this.#epoch + 1, isFastForward: true } as const
     const isStored = await createClusterFromLog(this.#options, () => this.#strategy.empty(), log, place).catch(() => false)
     this.#isBusy = false
     if (isStored) this.#switchTo(cluster)
@@ -311,7 +311,9 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
     this.#leaderless.reset()
     const options = { ...this.#optionsFor(cluster), hasPeerInCluster: true }
     const { hosted: nodes, routes } = before.host
-    const hosted = nodes.map((node) => [node.id, { ...logOf(node), incarnation: routes.startedAs(node.id) }] as const)
+    const hosted = nodes.map(
+      (node) => [node.id, { ...logOf(node), commitIndex: node.commitIndex, incarnation: routes.startedAs(node.id) }] as const,
+    )
     const left = new Map([...this.#reconciler.guestLogs, ...hosted])
     this.#events.handleClusterSwitch?.(0)
     this.#enter(options, NodeSupervisor.follow(before, options, this.#replicaSetup(), this.#events.changed), left)

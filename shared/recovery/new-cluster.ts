@@ -15,7 +15,7 @@ import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
 
 /** Creates a replica that has applied nothing. */
-type CreateReplica = () => HostedReplica<unknown>
+type CreateReplica = () => HostedReplica<unknown> & { markAsForced?(cluster: ClusterId): void }
 
 /**
  * Creates the next cluster and returns its id, or null if this browser could not store it. A guest cannot create one: it gets the current
@@ -79,10 +79,11 @@ export async function createClusterFromLog(
   options: SupervisorOptions,
   empty: CreateReplica,
   log: StoredLog,
-  place: { readonly cluster: ClusterId; readonly epoch: number },
+  place: { readonly cluster: ClusterId; readonly epoch: number; readonly isFastForward?: true },
 ): Promise<boolean> {
   const state = replayLog(empty(), log)
   if (state === null) return false
+  if (!place.isFastForward) state.markAsForced?.(place.cluster)
   // Keep the log's tail, which may reach further back than the history in the state (O7).
   const tail = state.hasHistory ? log.entries.filter(({ index }) => index > state.lastApplied - options.settings.logTail) : []
   return (await storeFirstNode(options, place, (identity) => createSeededNode(options.disk, identity, state, tail)))?.ok === true

@@ -40,6 +40,7 @@ const GUEST_WAIT_MS = { least: 5_000, most: 30_000 } as const
 /** The log of a node that this tab hosted, as it was when the tab left it. */
 export interface LeftLog extends StoredLog {
   readonly incarnation: number
+  readonly commitIndex: Index
 }
 
 interface PreviousLog<M> extends Copy<M> {
@@ -281,7 +282,8 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const replica = log === null ? null : replayLog(this.#strategy.empty(), log)
     if (read.ok && log !== null && replica !== null) {
       const isSecondHand = this.#held.locks === null || !isMember(configurationIn(read.value), record.node)
-      this.#copies.set(record.node, { log, replica, isSecondHand, sessions: new Map(), merged: null })
+      const commitIndex = Math.max(read.value.commitIndex, this.#left.get(record.node)?.commitIndex ?? 0)
+      this.#copies.set(record.node, { log, replica, commitIndex, isSecondHand, sessions: new Map(), merged: null })
       return
     }
     if (read.ok && read.value.cluster === cluster) await registry.putNode({ ...record, cluster, epoch })

@@ -10,6 +10,8 @@ import type { StoredLog } from '../supervisor/stored-log.ts'
 export interface Copy<M> {
   readonly log: StoredLog
   readonly replica: M
+  /** Later entries may never have been agreed. If absent, all count as agreed. */
+  readonly commitIndex?: number
 }
 
 /** A log from a previous cluster, and the cluster into which it is merged. */

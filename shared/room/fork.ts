@@ -1,10 +1,11 @@
 /** Compares two histories of a room: whether one can replace the other (O19), and what is lost if its commands run again instead (O20). */
 import type { Copy } from '../recovery/strategy.ts'
+import { sessionCreatedAt } from '../replica/session-name.ts'
 import { idOf, type CommandNumber } from './history.ts'
 import { callsIn, isFiller, isRetry, missingCommands, retryOf } from './missing-commands.ts'
 import type { RoomReplica } from './room-replica.ts'
 import { isDueCommand } from './schedule.ts'
-import { isTaskSession } from './task-session.ts'
+import { isForcedMarker, isTaskSession } from './task-session.ts'
 
 export interface Loss {
   /** How many commands cannot run again, because the history has dropped them or their session has expired. */
@@ -14,29 +15,47 @@ export interface Loss {
 }
 
 /**
- * True if `copy` should replace `now`: it has all of the app's commands that `now` has, and more. If both have the same commands, the one
- * in which timers and `onPeople` ran more often stays.
+ * True if `copy` should replace `now`: it has all of the app's commands that `now` has, and more. If both have the same commands, their runs
+ * of timers and `onPeople` decide.
  */
 export function supersedes(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
   const current = { log: { snapshot: null, entries: [] }, replica: now }
   if (mayHaveForgottenCommands(now, copy.replica)) return false
-  const [ours, theirs] = [lossOf(current, copy.replica), lossOf(copy, now)]
+  const [ours, theirs] = [countLoss(current, copy.replica), countLoss(copy, now)]
   if (ours.commands > 0 || !missingCommands(current, copy.replica).every(isFiller)) return false
-  return theirs.commands > 0 || !missingCommands(copy, now).every(isFiller) || theirs.tasks > ours.tasks
+  if (theirs.commands > 0 || !missingCommands(copy, now).every(isFiller)) return true
+  // A leader that crashed may have logged a run that was never agreed.
+  if (sum(ours.runs) > 0 && sum(theirs.runs) <= uncommittedRuns(copy)) return false
+  // The earliest cluster with any runs decides, so a side that stayed beats one that forced a new cluster. This order has no cycles.
+  const first = theirs.runs.findIndex((count, at) => count + (ours.runs[at] ?? 0) > 0)
+  return (theirs.runs[first] ?? 0) > (ours.runs[first] ?? 0)
 }
 
-/** What `now` still lacks of `copy` after the missing commands have run. The session tables reveal it, however short the history is. */
+/** What `now` still lacks of `copy` after the missing commands have run. Commands of sessions that `copy` has forgotten count as one. */
 export function lossOf(copy: Copy<RoomReplica>, now: RoomReplica): Loss {
+  const { commands, runs } = countLoss(copy, now)
+  const mayLoseMore = mayHaveForgottenCommands(copy.replica, now) && !canRunAllAgain(copy, now)
+  return { commands: Math.max(commands, mayLoseMore ? 1 : 0), tasks: sum(runs) }
+}
+
+/**
+ * The loss that the session tables reveal, however short the history is. `runs` counts the tasks in the cluster where the sides parted,
+ * and then in each cluster that the side of `copy` has forced.
+ */
+function countLoss(copy: Copy<RoomReplica>, now: RoomReplica): { readonly commands: number; readonly runs: readonly number[] } {
   const [calls, forkedAfter] = [callsIn(copy), sharedUntil(copy.replica, now)]
-  const recorded = new Map(now.history.records.map(({ session, seq }) => [session, seq]))
+  const lastSeen = lastSeenBy(now)
   const seenUpTo = new Map<string, number>()
+  const runs: number[] = []
   let [commands, tasks] = [0, 0]
   for (const [session, last, , usedAt] of copy.replica.table.sessions) {
-    // The history may outlast an expired session.
-    const seen = Math.max(now.lastSeq(session), recorded.get(session) ?? 0)
+    const seen = lastSeen(session)
     if (seen >= last || (now.isExpired(session) && usedAt <= forkedAfter)) continue
     seenUpTo.set(session, seen)
-    if (isTaskSession(session)) tasks += last - seen
+    if (isForcedMarker(session)) {
+      runs.push(tasks)
+      tasks = 0
+    } else if (isTaskSession(session)) tasks += last - seen
     else commands += last - seen
   }
   // A retry runs again only through the filler that took its original number.
@@ -47,19 +66,53 @@ export function lossOf(copy: Copy<RoomReplica>, now: RoomReplica): Loss {
     // A leader of 0.4.0 numbers tasks in its page's session.
     if (isDueCommand(call)) tasks++
   }
-  return { commands, tasks }
+  for (const [session, first, last] of now.history.fillers.ranges) {
+    if (copy.replica.usedAt(session) <= forkedAfter) continue
+    for (let seq = first; seq <= Math.min(last, copy.replica.lastSeq(session)); seq++)
+      if (!calls.has(idOf({ session, seq })) && !copy.replica.history.fillers.has(session, seq) && isSkipped(now, { session, seq }))
+        commands++
+  }
+  return { commands, runs: [...runs, tasks] }
 }
 
 /** Returns a test for commands of the app: true if one ran in `copy`, has not run in `now`, and cannot run again from `copy`. */
 export function lostIn(copy: Copy<RoomReplica>, now: RoomReplica): (command: CommandNumber) => boolean {
-  const calls = callsIn(copy)
-  const filled = new Set(now.history.records.filter(isFiller).map(idOf))
+  const [calls, forkedAfter, lastSeen] = [callsIn(copy), sharedUntil(copy.replica, now), lastSeenBy(now)]
   return (command) => {
     const { session, seq } = command
-    if (seq > copy.replica.lastSeq(session) || calls.has(idOf(command)) || now.isExpired(session)) return false
-    return seq > now.lastSeq(session) || (filled.has(idOf(command)) && now.lastSeq(retryOf(command).session) === 0)
+    const [last, seen] = [copy.replica.lastSeq(session), lastSeen(session)]
+    if (seq > last) return false
+    if (!now.isExpired(session)) return !calls.has(idOf(command)) && (seq > seen || isSkipped(now, command))
+    // If `now` has no trace of a session from before the fork, only its last command is known to be later.
+    const isAfterFork = seen > 0 || seq === last || sessionCreatedAt(session) >= forkedAfter
+    return seq > seen && isAfterFork && copy.replica.usedAt(session) > forkedAfter
   }
 }
+
+/** Like `lastSeq`, but also asks the history, which may outlast an expired session. */
+function lastSeenBy(replica: RoomReplica): (session: string) => number {
+  const recorded = new Map(replica.history.records.map(({ session, seq }) => [session, seq]))
+  return (session) => Math.max(replica.lastSeq(session), recorded.get(session) ?? 0)
+}
+
+/** True if a filler took the command's number, and the command has not been retried. */
+function isSkipped(replica: RoomReplica, command: CommandNumber): boolean {
+  return replica.history.fillers.has(command.session, command.seq) && replica.lastSeq(retryOf(command).session) === 0
+}
+
+/** True if the history of `copy` reaches back to a command that `now` has, and `now` accepts all that it lacks. */
+function canRunAllAgain(copy: Copy<RoomReplica>, now: RoomReplica): boolean {
+  const lastSeen = lastSeenBy(now)
+  return [...callsIn(copy).values()].every(({ session, seq }, at) => seq <= lastSeen(session) || (at > 0 && !now.isExpired(session)))
+}
+
+function uncommittedRuns({ log, commitIndex = Infinity }: Copy<RoomReplica>): number {
+  return log.entries.filter(
+    ({ index, body }) => index > commitIndex && body.type === 'command' && isTaskSession(body.command.header.session),
+  ).length
+}
+
+const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0)
 
 /** True if a session that `now` has forgotten may have had commands after the fork. */
 function mayHaveForgottenCommands(now: RoomReplica, other: RoomReplica): boolean {
@@ -74,5 +127,11 @@ function sharedUntil(one: RoomReplica, other: RoomReplica): number {
   const shared = one.table.sessions.filter(
     ([session, last, , usedAt]) => other.lastSeq(session) === last && other.usedAt(session) === usedAt,
   )
-  return Math.max(0, ...shared.map(([, , , usedAt]) => usedAt))
+  return Math.max(forgottenInCommon(one, other), forgottenInCommon(other, one), ...shared.map(([, , , usedAt]) => usedAt))
+}
+
+/** The time of the last session that `one` has forgotten, if `other` still records it with that time. Otherwise 0. */
+function forgottenInCommon(one: RoomReplica, other: RoomReplica): number {
+  const { forgottenAt } = one.table
+  return other.table.sessions.find(([session, , , usedAt]) => usedAt === forgottenAt && one.isExpired(session))?.[3] ?? 0
 }

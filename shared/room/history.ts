@@ -5,6 +5,7 @@
 import { LIMITS } from '../limits.ts'
 import type { MachineHistory } from '../replica/state-machine.ts'
 import { pack, unpack } from '../wire/msgpack.ts'
+import { Fillers } from './fillers.ts'
 import type { Logged, RoomCall } from './payload.ts'
 import { isTaskSession } from './task-session.ts'
 
@@ -12,6 +13,8 @@ import { isTaskSession } from './task-session.ts'
 export const HISTORY_BYTES = 1024 * 1024
 /** Answers have a limit of their own, so that large ones do not shorten the history. The oldest are dropped first. */
 export const ANSWER_BYTES = 512 * 1024
+
+const PACKED_NULL = 0xc0
 
 export interface NumberedCall extends RoomCall {
   readonly session: string
@@ -37,6 +40,7 @@ type Row = readonly [caller: number, seq: number, argument: Uint8Array, answer?:
 
 export class CommandHistory implements MachineHistory {
   #recorded: HistoryRecord[] = []
+  #fillers = new Fillers()
   #bytes = 0
   #answerBytes = 0
   /** How many of the oldest records have had their answer dropped. */
@@ -51,6 +55,10 @@ export class CommandHistory implements MachineHistory {
   /** The command that was added last, even if it ran a timer or `onPeople`, which `records` leaves out. */
   get newest(): HistoryRecord | undefined {
     return this.#newest
+  }
+
+  get fillers(): Fillers {
+    return this.#fillers
   }
 
   /** Oldest first. The same array until a snapshot is restored. */
@@ -72,7 +80,7 @@ export class CommandHistory implements MachineHistory {
     this.#push({ session, seq, name, argument: pack(argument ?? null), isOmitted: argument === undefined, by, version, answer: packed })
   }
 
-  snapshot(): readonly [readonly Caller[], readonly Row[]] {
+  snapshot(): readonly [readonly Caller[], readonly Row[], fillers?: Fillers['ranges']] {
     const callers: Caller[] = []
     const positions = new Map<string, number>()
     const rows = this.#recorded.map(({ session, seq, name, argument, isOmitted, by, version, answer }): Row => {
@@ -81,14 +89,16 @@ export class CommandHistory implements MachineHistory {
       if (!positions.has(key)) positions.set(key, callers.push(caller) - 1)
       return answer === undefined ? [positions.get(key)!, seq, argument] : [positions.get(key)!, seq, argument, answer]
     })
-    return [callers, rows]
+    const { ranges } = this.#fillers
+    return ranges.length === 0 ? [callers, rows] : [callers, rows, ranges]
   }
 
   /** Snapshots of older builds have no history. The state is valid without one, so whatever cannot be read is left out. */
   restore(snapshot: unknown): void {
     this.#recorded = []
     this.#bytes = this.#answerBytes = this.#dropped = 0
-    const [callers, rows] = arrayOf(snapshot).map(arrayOf)
+    const [callers, rows, fillers] = arrayOf(snapshot).map(arrayOf)
+    this.#fillers = new Fillers(fillers)
     for (const row of rows ?? []) {
       const [caller, seq, argument, packed] = arrayOf(row)
       const [session, name, by, version, isOmitted] = arrayOf(isInteger(caller) ? callers?.[caller] : null)
@@ -104,6 +114,7 @@ export class CommandHistory implements MachineHistory {
     const recorded = { ...added, id: idOf(added) }
     this.#newest = recorded
     if (isTaskSession(added.session)) return
+    if (added.name === '' && added.argument[0] === PACKED_NULL) this.#fillers.add(added.session, added.seq)
     // It would displace all other answers, and then be dropped itself.
     if (recorded.answer !== undefined && recorded.answer.length > ANSWER_BYTES) recorded.answer = undefined
     this.#recorded.push(recorded)

@@ -16,13 +16,12 @@ const RETRY = '_retry-'
  */
 export function missingCommands(copy: Copy<RoomReplica>, now: RoomReplica): readonly NumberedCall[] {
   const calls = callsIn(copy)
-  const filled = new Set(now.history.records.filter(isFiller).map(idOf))
   return [...calls.values()].flatMap((numbered) => {
     // A retry is represented by the filler that took its original number, because `now` may have the command under that number.
     if (isRetry(numbered.session)) return []
     const { session, seq } = numbered
     const call = (isFiller(numbered) ? calls.get(idOf(retryOf(numbered))) : undefined) ?? numbered
-    const number = filled.has(idOf(numbered)) && !isFiller(call) ? retryOf(numbered) : { session, seq }
+    const number = now.history.fillers.has(session, seq) && !isFiller(call) ? retryOf(numbered) : { session, seq }
     return number.seq <= now.lastSeq(number.session) || now.isExpired(number.session) ? [] : [{ ...call, ...number }]
   })
 }

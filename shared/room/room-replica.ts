@@ -9,7 +9,7 @@ import { isPart } from '../raft/proposal.ts'
 import type { Entry } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
 import { formatOf, joinLevels, withFormat } from '../replica/levels.ts'
-import { packState } from '../wire/snapshot.ts'
+import { packState, unpackState } from '../wire/snapshot.ts'
 import { CommandRunner, type Rules } from './command-runner.ts'
 import { refusalOf } from './errors.ts'
 import type { CommandHistory } from './history.ts'
@@ -17,6 +17,7 @@ import { encodeOutcome } from './outcome.ts'
 import { LOST, PatchMachine, type RoomPosition, type RoomValue } from './patch-machine.ts'
 import { readCall, type RoomAnswer, type RoomCall } from './payload.ts'
 import { isDueCommand, withoutMovedTimers, type ScheduledTask } from './schedule.ts'
+import { forcedMarker } from './task-session.ts'
 import { noUpgrade, Upgrade, type UpgradeChange } from './upgrade.ts'
 
 export type { Rules } from './command-runner.ts'
@@ -61,6 +62,14 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
   begin(start: unknown, time: Millis): void {
     const replica = { version: 1, lastApplied: 1, level: this.levels.max, time, sessions: [], forgottenAt: null }
     this.restore(packState({ ...replica, machine: [start, 0, this.#rules.version] }))
+  }
+
+  /** Records that `cluster` is forced from this state. Only for a replica that is about to seed that cluster. */
+  markAsForced(cluster: string): void {
+    const bytes = this.snapshot()
+    const read = bytes && unpackState(bytes)
+    const sessions = [...this.table.sessions, [forcedMarker(this.time, cluster), 1, 1, this.time, []]]
+    if (read?.ok) this.restore(packState({ ...Object(read.value), sessions }))
   }
 
   /** The agreed state, migrated locally to this app version even if the room has not been upgraded yet. */

@@ -1,7 +1,7 @@
 /** One side of a split room has no commands of its own, so the other side's state is the result (O19). */
 import { expect, test, vi } from 'vitest'
 import { Machine } from '../supervisor/machine.ts'
-import type { Rooms } from './rooms.ts'
+import type { Rooms, RoomTab } from './rooms.ts'
 import { beginAuction, HISTORY_LENGTH, meet, onPeople, sell, split, stateOf } from './split-room.ts'
 
 /** Calls `interrupt` once, when Ann's browser has stored the journal of a cluster below `cluster`, before it registers that node. */
@@ -22,13 +22,56 @@ test('O19: if the side with the commands has the lower cluster id, its cluster s
   expect([(await meet(rooms, ann, ben)).sold, ann.host.cluster]).toEqual([sold, cluster])
 })
 
-test('O19: if neither side has commands, what onPeople did on the busier side stays', async () => {
+test('O19: if neither side has commands, what onPeople did in the original cluster stays', async () => {
   const { rooms, ann, ben } = await split(await beginAuction({ onPeople }))
   const cleo = await rooms.tab(new Machine(), 'cleo', { me: { name: 'Cleo' } })
   await rooms.pass(6_000)
   rooms.close(cleo)
   await rooms.pass(7_000)
   expect((await meet(rooms, ann, ben)).visitors).toEqual(['Cleo'])
+})
+
+/** Opens and closes a tab that cannot reach `others`, so that `onPeople` runs twice. */
+async function visit(rooms: Rooms, name: string, others: readonly RoomTab[], cut: readonly string[]): Promise<void> {
+  for (const { host } of others) host.options.transport.cut([...cut, name])
+  const visitor = await rooms.tab(new Machine(), name, { me: { name }, isGuest: true })
+  await rooms.pass(6_000)
+  rooms.close(visitor)
+  await rooms.pass(7_000)
+}
+
+test.each([
+  ['a majority', ['ann', 'cleo']],
+  ['the leader of two', ['ann']],
+])('O19: a sale by the timer of %s stays, although onPeople ran more often in a forced cluster', async (_, names) => {
+  const rooms = await beginAuction({ onPeople })
+  const others: RoomTab[] = []
+  for (const name of names) others.push(await rooms.tab(name === 'ann' ? rooms.first : new Machine(), name))
+  const [ann, ben] = [others[0]!, await rooms.tab(new Machine(), 'ben')]
+  await rooms.until(() => ben.status.voters.length > names.length)
+  await rooms.submitAndWait(ben, 'bid', 30)
+  ben.host.options.transport.cut(names)
+  await rooms.until(() => ben.canForceNewCluster)
+  await ben.forceNewCluster()
+  for (const name of ['dan', 'eve']) await visit(rooms, name, others, ['ben'])
+  const { sold } = stateOf(ann)
+  expect([sold.length, stateOf(ben).visitors]).toEqual([1, ['dan', 'eve']])
+  expect((await meet(rooms, ben, ...others)).sold).toEqual(sold)
+})
+
+test('O19: a timer run that a crashed leader never got agreed does not replace the forced cluster', async () => {
+  const rooms = await beginAuction({ onPeople })
+  const [ann, ben] = [await rooms.tab(rooms.first, 'ann'), await rooms.tab(new Machine(), 'ben')]
+  await rooms.until(() => ben.status.voters.length === 2)
+  await rooms.submitAndWait(ben, 'bid', 30)
+  ben.host.options.transport.cut(['ann'])
+  await rooms.pass(150)
+  rooms.close(ann)
+  await rooms.until(() => ben.canForceNewCluster)
+  await ben.forceNewCluster()
+  await visit(rooms, 'dan', [], [])
+  expect((await meet(rooms, ben, await rooms.tab(rooms.first, 'ann2'))).visitors).toEqual(['dan'])
+  expect(rooms.losses).toEqual([{ commands: 0, tasks: 1 }])
 })
 
 test.each([[[30, 20]], [[]]])('O19: while a timer ticks on both sides, they settle on the sales %j of one side', async (amounts) => {
@@ -111,6 +154,19 @@ test('O19: a newer version of the app fast-forwards to a copy of the older one, 
   await meet(rooms, await rooms.tab(rooms.first, 'ann2', { version: 2 }), dan)
   await rooms.submitAndWait(dan, 'note', 'later', 2)
   expect(stateOf(dan)).toMatchObject({ sold, notes: ['upgraded', 'later'] })
+})
+
+test('O19: an upgrade after a fast-forward runs once, on the state that stayed', async () => {
+  const { rooms, ann, ben } = await split(await beginAuction())
+  const sold = await sell(rooms, ann, 30, 20)
+  await meet(rooms, ann, ben)
+  const dan = await rooms.tab(new Machine(), 'dan', { version: 2 })
+  await rooms.submitAndWait(dan, 'note', 'first', 2)
+  for (const tab of [ann, ben]) rooms.close(tab)
+  const ann2 = await rooms.tab(rooms.first, 'ann2', { version: 2 })
+  await rooms.submitAndWait(ann2, 'note', 'second', 2)
+  expect(await meet(rooms, ann2, dan)).toMatchObject({ sold, notes: ['upgraded', 'first', 'second'] })
+  expect(rooms.losses).toEqual([])
 })
 
 test('O19: an upgraded state stays when it meets an idle page of the older version, which is asked to reload', async () => {

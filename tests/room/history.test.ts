@@ -13,6 +13,8 @@ import { replicationOf, RoomReplica } from '../../shared/room/room-replica.ts'
 import { packState, unpackState } from '../../shared/wire/snapshot.ts'
 import { applyAlone } from '../../shared/room/apply-alone.ts'
 
+const DAY = 86_400_000
+
 interface Talk {
   said: unknown[]
 }
@@ -136,7 +138,7 @@ test("O19: ticks that a leader of 0.4.0 numbered in its page's session are not c
 function roomOverDays(...visits: readonly (readonly [number, string])[]): Copy<RoomReplica> {
   const room = roomAfter()
   for (const [day, page] of visits) {
-    const time = day * 86_400_000
+    const time = day * DAY
     room.apply({ index: room.lastApplied + 1, term: 1, time, body: { type: 'noop' } })
     run(room, [{ ...callOf(page, 1, page), session: sessionName(time, page) }])
   }
@@ -165,10 +167,82 @@ test('O19: a room whose only live session has moved on fast-forwards, although b
   const roomAfterDays = (...days: readonly number[]): RoomReplica => {
     const room = roomAfter()
     for (const [k, day] of days.entries()) {
-      room.apply({ index: room.lastApplied + 1, term: 1, time: day * 86_400_000, body: { type: 'noop' } })
+      room.apply({ index: room.lastApplied + 1, term: 1, time: day * DAY, body: { type: 'noop' } })
       run(room, [callOf('server', k + 1, day), ...(k < 2 ? [callOf(`visitor${k}`, 1, day)] : [])])
     }
     return room
   }
   expect(supersedes(stateOnly(roomAfterDays(1, 3, 20, 32, 34)), roomAfterDays(1, 3, 20, 32))).toBe(true)
+})
+
+test('O20: shared commands that the newer side has forgotten are not lost, even if no session is left in common', () => {
+  const [stale, newer] = [roomOverDays([1, 'ann']), roomOverDays([1, 'ann'], [20, 'ben'], [40, 'cleo'])]
+  expect([lossOf(stale, newer.replica).commands, supersedes(newer, stale.replica)]).toEqual([0, true])
+})
+
+test('O20: a loss is reported if a side has forgotten both a command from after the fork and its session', () => {
+  const [copy, other] = [roomOverDays([1, 'ann'], [2, 'ben']), roomOverDays([1, 'ann'], [3, 'dan'])]
+  copy.replica.apply({ index: copy.replica.lastApplied + 1, term: 1, time: 40 * DAY, body: { type: 'noop' } })
+  run(copy.replica, [{ ...callOf('cleo', 1, 'recent'), session: sessionName(40 * DAY, 'cleo') }])
+  expect(lossOf(copy, other.replica).commands).toBe(1)
+})
+
+test('O20: the caller learns that a command is lost if the other side treats its session as expired', () => {
+  const [old, newer] = [roomOverDays([1, 'ann']), roomOverDays([1, 'ann'], [3, 'ben'], [40, 'cleo'])]
+  const calls = [1, 2].map((seq) => ({ ...callOf('dan', seq, seq), session: sessionName(DAY, 'dan') }))
+  run(old.replica, calls)
+  expect(calls.map(lostIn(old, newer.replica))).toEqual([true, true])
+})
+
+/** Adds commands until the history has dropped all earlier ones. */
+function withFullHistory(room: RoomReplica): Copy<RoomReplica> {
+  run(
+    room,
+    Array.from({ length: 110 }, (_, k) => callOf('ben', k + 1, 'x'.repeat(10_000), 'ignore')),
+  )
+  return stateOnly(room)
+}
+
+test('O8: a command runs once although the filler that took its number has left the history', () => {
+  const complete = stateOnly(roomAfter(...[1, 2, 3].map((seq) => callOf('ann', seq, seq))))
+  const filled = withFullHistory(roomAfter(filler('ann', 1), filler('ann', 2), callOf('ann', 3, 3)))
+  expect(supersedes(filled, complete.replica)).toBe(false)
+  run(filled.replica, missingCommands(complete, filled.replica))
+  expect(filled.replica.agreed).toEqual({ said: [3, 1, 2] })
+  expect(missingCommands(complete, filled.replica)).toEqual([])
+})
+
+test('O20: a command that has left the history counts as lost if the other side has a filler in its place', () => {
+  const roomAt = (time: number, call: NumberedCall): RoomReplica => {
+    const room = roomAfter()
+    room.apply({ index: 2, term: 1, time, body: { type: 'noop' } })
+    run(room, [call])
+    return room
+  }
+  const lostAfter = (call: NumberedCall): number =>
+    lossOf(withFullHistory(roomAt(1, call)), withFullHistory(roomAt(2, filler('ann', 1))).replica).commands
+  expect([callOf('ann', 1, 'one'), filler('ann', 1)].map(lostAfter)).toEqual([1, 0])
+})
+
+/** `counts`: how often timers ran in the original cluster, and then in each forced one. */
+function roomAfterRuns(side: string, counts: readonly number[]): Copy<RoomReplica> {
+  const room = roomAfter()
+  for (const [k, length] of counts.entries()) {
+    if (k > 0) room.markAsForced(`${side}${k}`)
+    run(
+      room,
+      Array.from({ length }, (_, at) => callOf(`task-${side}${k}`, at + 1, 'due', '')),
+    )
+  }
+  return stateOnly(room, { history: null })
+}
+
+test.each([
+  ['the original cluster beats a busier forced one', [3], [0, 4]],
+  ['a forced cluster beats an original one where nothing ran', [0, 1], [0]],
+  ['the busier of two forced clusters stays', [0, 4], [0, 3]],
+  ['the busier side stays if neither forced a cluster', [4], [3]],
+])('O19: without commands on either side, %s', (_, stays, yields) => {
+  const [one, other] = [roomAfterRuns('a', stays), roomAfterRuns('b', yields)]
+  expect([supersedes(one, other.replica), supersedes(other, one.replica)]).toEqual([true, false])
 })

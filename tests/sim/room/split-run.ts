@@ -30,6 +30,7 @@ interface Side {
   readonly machines: readonly SimMachine[]
   /** How many commands the side has submitted. */
   submitted: number
+  hasForced?: boolean
 }
 
 const ROUNDS = 3
@@ -72,7 +73,9 @@ class Split {
     await this.#pass(100)
     await this.#until(() => this.#isQuiet(browsers.pages))
     const shared = this.#stateOf(sides[0]!)
+    const cluster = this.#clusterOf(sides[0]!)
     await this.#partition()
+    for (const side of sides) side.hasForced = this.#clusterOf(side) !== cluster
     // Only one side deals, so the other may still be at format 1 when they meet.
     const [dealer, idle] = [prng.pick(sides), prng.chance(0.4) ? prng.pick(sides) : null]
     for (const side of sides) {
@@ -121,6 +124,9 @@ class Split {
     const own = before.order.slice(shared.order.length)
     const [kept, lost] = [after.order.filter((id) => own.includes(id)), own.filter((id) => !after.order.includes(id))]
     if (side.submitted > 0 && other.submitted === 0 && (!hasRolls || lost.length > 0)) fail(STATE_STAYS, { hasRolls, lost })
+    // The other side may have led at first, and logged a run or two before it forced its cluster.
+    const hasStayedActive = !side.hasForced && other.hasForced && before.rolls.length > shared.rolls.length + 2
+    if (hasStayedActive && other.submitted === 0 && !hasRolls) fail(STATE_STAYS, 'a forced cluster replaced the original one')
     // A member with a longer log may bring in older commands after the others.
     const fitsHistory = side.submitted < HISTORY_LENGTH
     if (fitsHistory && kept.join() !== own.filter((id) => kept.includes(id)).join()) fail(IN_ORDER, { own, kept })
@@ -136,6 +142,10 @@ class Split {
     const clients = pages.map((page) => this.#browsers.clientOf(page))
     const places = new Set(clients.map((client) => `${client?.host.cluster} ${client?.replica.history.records.at(-1)?.id}`))
     return places.size === 1 && clients.every((one) => one?.isReconciled && one.proposals.count === 0 && hasKnownLeader(one.host.main))
+  }
+
+  #clusterOf(side: Side): string | null | undefined {
+    return this.#browsers.clientOf(pagesOf(side)[0]!)?.host.cluster
   }
 
   #stateOf(side: Side): Counter {
