@@ -102,7 +102,8 @@ class Split {
     await this.#pass(5_000)
     await this.#until(() => {
       for (const side of this.#sides) browsers.forceNewCluster(pagesOf(side)[0]!)
-      return this.#sides.every((side) => this.#isQuiet(pagesOf(side)))
+      // An idle leader that is cut off keeps its role for a while.
+      return this.#sides.every((side) => this.#isQuiet(pagesOf(side)) && browsers.clientOf(pagesOf(side)[0]!)?.status.majority)
     })
   }
 
