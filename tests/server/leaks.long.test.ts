@@ -1,5 +1,5 @@
 /** Leak tests: memory and disk use after many joins, reconnects and edits. */
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
@@ -79,6 +79,7 @@ test('twenty tabs that reconnect 25 times leak no connections, timers or memory'
     return Promise.all(browsers.map((browser) => browser.open(secret)))
   }
   const tabs = (await Promise.all(Array.from({ length: 10 }, open))).flat()
+  ended.push(() => tabs.forEach((tab) => tab.close()))
   const areTogether = (connections: number): boolean =>
     server.counts()['joined'] === connections && tabs.every(({ client }) => client.status.peers.length === 1)
   const resources: number[] = []
@@ -90,7 +91,6 @@ test('twenty tabs that reconnect 25 times leak no connections, timers or memory'
   const most = (some: readonly number[]): number => Math.max(...some)
   expect(growth).toBeLessThan(3)
   expect(most(resources.slice(13))).toBeLessThanOrEqual(most(resources.slice(0, 13)) + 5)
-  for (const tab of tabs) tab.close()
 })
 
 /** A browser that uses a keeper's storage, on a real disk. */
@@ -107,7 +107,7 @@ class BrowserOnDisk extends NodeBrowser {
   }
 }
 
-test("memory and the keeper's folder do not grow between 5,000 and 10,000 edits", async () => {
+test("memory and the keeper's journal do not grow between 5,000 and 10,000 edits", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   ended.push(() => rmSync(folder, { recursive: true }))
   const storage = new KeeperStorage(join(folder, 'lists'))
@@ -119,11 +119,14 @@ test("memory and the keeper's folder do not grow between 5,000 and 10,000 edits"
     await Promise.all(texts.map((text) => tab.add(text)))
     const { items } = tab.client.replica.agreed.view()
     await Promise.all(items.map(({ id }) => tab.client.submit(bytesOf({ type: 'delete', id }, tab.client.replica.level))))
-    sizes.push(readdirSync(folder, { recursive: true }).reduce((sum, name) => sum + statSync(join(folder, String(name))).size, 0))
+    // The files' size is a sawtooth whose peaks depend on when LevelDB flushes, so count the live records.
+    const records = await storage.under('journal/')
+    sizes.push(records.reduce((sum, [, bytes]) => sum + bytes.length, 0))
   })
   expect(tab.items).toEqual([])
   expect(growth).toBeLessThan(3)
-  expect(Math.max(...sizes.slice(25))).toBeLessThanOrEqual(1.2 * Math.max(...sizes.slice(0, 25)))
+  // Without log compaction the size would double.
+  expect(Math.max(...sizes.slice(25))).toBeLessThan(1.2 * Math.max(...sizes.slice(0, 25)))
   tab.close()
   await storage.close()
 })
