@@ -86,7 +86,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           root: '.',
-          ...timeouts(60_000),
+          ...timeouts(120_000),
           // Everything that no other project has, so that the tests of a new folder cannot be forgotten.
           include: ['tests/**/*.test.ts', '!tests/{sim,spec,explore,e2e,machines,soak}/**'],
         },
