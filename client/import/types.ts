@@ -17,6 +17,20 @@ export interface ImportedList {
   readonly uncertain?: boolean
 }
 
+/** Something in a file that was not read. The preview names it. */
+export interface Unread {
+  /** What the user calls it: the name of a file, sheet, note, table or task. Empty if it has none; the preview then counts it. */
+  readonly name: string
+  /**
+   * `unknown`: no list was found in it. `deleted`: it is in the bin, archived or cancelled. `copy`: the same items were read elsewhere.
+   * `media`: a picture or attachment. `aside`: a comment, footnote, header or footer. `event`: a calendar entry that is not a task.
+   */
+  readonly why: 'unknown' | 'deleted' | 'hidden' | 'copy' | 'media' | 'aside' | 'event'
+}
+
+/** A reader calls this once for each thing that it leaves out. */
+export type ReportUnread = (unread: Unread) => void
+
 /** A task exported by another app. A missing id is the empty string. */
 export interface Task extends NewItem {
   readonly id: string
