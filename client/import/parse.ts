@@ -9,7 +9,7 @@ import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
 import { listsInRows } from './exported-rows.ts'
 import { listNameFromFile } from './file-names.ts'
-import { asLines, itemsAmong, type ImportedLine, type ImportedList } from './types.ts'
+import { asLines, itemsAmong, type ImportedLine, type ImportedList, type ReportUnread } from './types.ts'
 import { detectFormat, type TextFormat } from './known-format.ts'
 import { hasBoxes, listsInMarkdown } from './markdown.ts'
 import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
@@ -39,7 +39,7 @@ const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
  * Parses text for import into an existing list. `file`: the file name, or empty for pasted text. If the text has several lists, their names
  * become headings.
  */
-export function contentOf(file: string, text: string): FileContent {
+export function contentOf(file: string, text: string, _report: ReportUnread = () => {}): FileContent {
   const read = readText(file, text)
   if (read.is !== 'lists') return read
   const { lists } = read
