@@ -139,6 +139,21 @@ test('a list that starts with a heading turns the row into which it is pasted in
   expect(await agreed()).toBe('Tent')
 })
 
+test.each([
+  ['leading emoji, quotes and brackets', ['Apples', '🍌 Bananas', '(Corn)', '"Dates"', '¿Eggs?', '🇬🇷 Feta', '👍🏽 Gum', '🍅 Tomatoes']],
+  ['keycaps and letter-like emoji', ['9 eggs', '#10 cans', 'ℹ️ Ask', '2️⃣ Bake', 'Cook', '1️⃣ Dine', '🍎 りんご']],
+  ['decoration inside a text', ['Tea', 'Tea black', '**Tea** green', 'Tea 🌿 mint', 'Tea (white)']],
+  ['symbols, unless nothing else differs', ['???', '🍅', '🍌', 'Apples', '🔴 Pepper', '🟢 Pepper']],
+])('Sort A to Z ignores %s', async (_, texts) => {
+  const { edits, agreed } = await open('#End')
+  edits.add(
+    null,
+    texts.toReversed().map((text) => ({ text, done: false })),
+  )
+  await edits.sort('en')
+  expect(await agreed()).toBe(`${texts.join(' ')} #End`)
+})
+
 test('Sort A to Z orders each section with numbers in numeric order, as one command and one undo', async () => {
   const { client, edits, agreed } = await open('b a #Z 10x 9x #A Zimt ✓Äpfel birnen')
   await edits.sort('de')
