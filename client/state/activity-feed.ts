@@ -1,6 +1,7 @@
 /** The activity feed: changes made by others since this page opened. */
 import type { Command } from '../../shared/list/commands.ts'
 import type { ItemId, ActivityEntry, Person } from '../view.ts'
+import { isMergeCommand } from './section-merge.ts'
 
 const MAX_ENTRIES = 50
 
@@ -23,7 +24,7 @@ export class ActivityFeed {
 
   add(command: Command, { by, item, text, heading }: Subject): void {
     const did = verbOf(command)
-    if (did === null) return
+    if (did === null || isMergeCommand(command)) return
     const what =
       command.type === 'rename' ? command.name : command.type === 'sort' ? '' : (text ?? ('text' in command ? command.text : null))
     if (what === null) return

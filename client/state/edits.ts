@@ -18,6 +18,7 @@ import { Deletions, type Submit } from './deletions.ts'
 import { subjectOf } from './items.ts'
 import type { OwnEdit, RefusedItem } from './items.ts'
 import { Refusals, visibleRefusal } from './refused-edits.ts'
+import { isMergeCommand, withoutUndoOfMerged } from './section-merge.ts'
 import { countItems, placeAfter, placeInSection, placeOfHeading } from './sections.ts'
 import { isChangedBeyondTick, StepOutcome, type AuthorOf } from './step-outcome.ts'
 
@@ -317,7 +318,7 @@ export class Edits {
       return
     }
     const command = this.#client.replica.readOwn(bytes)
-    if (command === null) return
+    if (command === null || isMergeCommand(command)) return
     const { reason } = result
     const why = visibleRefusal(reason)
     if (reason === 'unknown' && command.type !== 'add' && command.type !== 'edit') this.#reportUnsure(command)
@@ -484,7 +485,8 @@ export class Edits {
     if (step === undefined) return void this.toast({ is: `nothing-to-${what}` })
     const { label, stood = null, rows = [] } = step
     const seen = this.view().overlay.list
-    const applied = withoutUnticksOfKept(step.commands, seen).filter((command) => !this.#unapplied.has(this.#reverts.get(command) ?? ''))
+    const wanted = withoutUndoOfMerged(withoutUnticksOfKept(step.commands, seen), seen)
+    const applied = wanted.filter((command) => !this.#unapplied.has(this.#reverts.get(command) ?? ''))
     const commands = rows.length === 0 ? applied : applied.toSorted((a, b) => Number(a.type === 'delete') - Number(b.type === 'delete'))
     if (!this.#deletions.fitsLimit(commands, seen)) return void this.toast({ is: 'full' })
     from.splice(at, 1)

@@ -1,6 +1,7 @@
 /** Turns the list's record of an item's changes into the history that the page shows. */
 import type { Command, CommandId } from '../../shared/list/commands.ts'
 import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
+import { mergedInto } from '../../shared/list/sections.ts'
 import type { ListHistory } from '../../shared/list/history.ts'
 import type { ItemEvent, ItemHistory, Millis, Person, ItemId, View } from '../view.ts'
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
@@ -93,14 +94,16 @@ export function attributionOf(client: Pick<ListClientApi, 'replica'>, people: Pe
   return {
     deletedBy,
     deleted() {
-      const all = [...client.replica.agreed.tombstones].toReversed().flatMap((id) => slotOf(id)?.item ?? [])
+      const { agreed } = client.replica
+      const byUsers = [...agreed.tombstones].filter((id) => mergedInto(agreed, id) === null)
+      const all = byUsers.toReversed().flatMap((id) => slotOf(id)?.item ?? [])
       return all.map(({ id, text, done, heading }) => ({
         id,
         text,
         done,
         ...(heading && { heading }),
         by: deletedBy(id),
-        at: deletedAt(client.replica.agreed.past, id),
+        at: deletedAt(agreed.past, id),
       }))
     },
     history(id) {

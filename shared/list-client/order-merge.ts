@@ -4,6 +4,7 @@
  */
 import type { ItemId } from '../list/commands.ts'
 import type { List } from '../list/list.ts'
+import { mergedInto } from '../list/sections.ts'
 
 export type StateName = 'old' | 'now'
 
@@ -43,11 +44,13 @@ interface Position {
 
 class OrderMerge {
   readonly #changes: OrderChanges
+  readonly #lists: readonly List[]
   /** In the order of each state. */
   readonly #positions: Readonly<Record<StateName, ReadonlyMap<ItemId, Position>>>
 
   constructor(old: List, now: List, changes: OrderChanges) {
     this.#changes = changes
+    this.#lists = [now, old]
     this.#positions = { old: positionsIn(old, changes.headings), now: positionsIn(now, changes.headings) }
   }
 
@@ -96,7 +99,17 @@ class OrderMerge {
   #sectionIn(side: StateName, id: ItemId): Section {
     const { section } = this.#position(side, id)
     if (section === null || this.#changes.headings.has(section)) return section
-    return this.#position(this.#placedBy(section) ?? opposite(side), section).mergedSection
+    return this.#survivorOf(section) ?? this.#position(this.#placedBy(section) ?? opposite(side), section).mergedSection
+  }
+
+  /** The remaining heading into which this one was merged, or null. One state may have merged it into a heading that the other merged. */
+  #survivorOf(heading: ItemId): ItemId | null {
+    const chain = new Set([heading])
+    for (const id of chain) {
+      if (this.#changes.headings.has(id)) return id
+      for (const list of this.#lists) chain.add(mergedInto(list, id) ?? id)
+    }
+    return null
   }
 
   /** The state that added or moved the item. Null if neither did. */

@@ -76,3 +76,9 @@ export function lastSectionOf({ order }: { readonly order: OrderReader }, id: It
   if (slot?.deleted !== true) return headingOf(slot)?.item ?? null
   return slot.lastSection === null ? null : (order.find(slot.lastSection)?.item ?? null)
 }
+
+/** The heading into which this deleted one was merged (C37), or null. Only a merge gives a heading a last section. */
+export function mergedInto({ order }: { readonly order: OrderReader }, id: ItemId): ItemId | null {
+  const slot = order.find(id)
+  return slot?.item.heading ? slot.lastSection : null
+}

@@ -89,6 +89,7 @@ const IMPORT_RULES: Readonly<Record<string, ImportRule>> = {
       'shared/wire/report.ts',
       'shared/limits.ts',
       'client/tab',
+      'client/text/duplicate-key.ts',
       'client/text/heading.ts',
       ...BELOW_UI,
     ],
