@@ -56,3 +56,13 @@ test('the index follows changes of the list, and ignores refused texts', () => {
   ])
   expect(lines('Milk', 'Tea').map((line) => list.outcomeOf(line))).toEqual(['untick', 'add'])
 })
+
+test('an open item that repeats one from another page is marked until either is ticked, edited or deleted', () => {
+  const [ginger, ...others] = items('Ginger', 'Rest', 'Rest') as [Item, ...Item[]]
+  const second = { ...ginger, id: 'phone.1', text: 'ginger' }
+  const list = new Duplicates()
+  for (const changed of [[{ ...ginger, done: true }], [{ ...ginger, text: 'Ginger ale' }], []]) {
+    expect(list.of([ginger, ...others, second]).repeatedRows()).toEqual(['phone.1'])
+    expect(list.of([...changed, ...others, second]).repeatedRows()).toEqual([])
+  }
+})

@@ -92,13 +92,32 @@ describe('moving an item', () => {
 
 describe('visible rows', () => {
   const shown = (rows: readonly Item[], filter: Partial<RowFilter>): string =>
-    idsOf(visibleRows(rows, { terms: [], edited: null, isHidden: () => false, isFolded: (id) => id === 'A', ...filter }))
+    idsOf(
+      visibleRows(rows, {
+        terms: [],
+        edited: null,
+        draftAfter: null,
+        hasConflict: () => false,
+        isHidden: () => false,
+        isFolded: (id) => id === 'A',
+        ...filter,
+      }),
+    )
 
   test('a folded section still shows an item that is being edited or was refused', () => {
     const rows = list('x A p q r B s')
     expect(shown(rows, {})).toBe('x A B s')
     const refused = rows.with(2, { ...rows[2]!, standing: { is: 'refused', why: 'deleted', by: null } })
     expect(shown(refused, { edited: 'r' })).toBe('x A p r B s')
+  })
+
+  test('a heading is hidden with its last item, unless it has no items or the user needs it', () => {
+    const rows = list('A p+ B q+ r C')
+    const hiding = { isHidden: ({ done }: Item) => done }
+    expect(shown(rows, hiding)).toBe('B r C')
+    for (const need of [{ edited: 'A' }, { draftAfter: 'A' }, { draftAfter: rows[1]!.id }, { hasConflict: () => true }])
+      expect(shown(rows, { ...hiding, ...need })).toBe('A B r C')
+    expect(shown(rows, { ...hiding, terms: [searchKey('p')] })).toBe('A p+')
   })
 
   test('a search shows results below their heading, and the whole section of a matching heading', () => {

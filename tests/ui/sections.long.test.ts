@@ -34,6 +34,19 @@ async function dragTo(page: Page, id: string, to: { x: number; y: number }): Pro
 }
 
 describe('sections', { timeout: 30_000 }, () => {
+  test('a section whose items are all hidden passes the focus on, is skipped by moves, and returns with a new item', async () => {
+    const page = await open()
+    await page.getByRole('button', { name: 'Hide 3 done' }).click()
+    for (const id of ['Oat', 'Greek']) await box(page, id).press('Space')
+    await rows(page).not.toContain('Dairy')
+    await focused(page).toBe('Bakery')
+    await box(page, 'Sourdough').press('Alt+ArrowUp')
+    await rows(page).toContain('Sourdough Bakery')
+    await rows(page).not.toContain('Dairy')
+    await addBox(page).pressSequentially('Dairy:\nKefir\n')
+    await rows(page).toMatch(/Dairy \S+ Bakery/)
+  })
+
   test('a heading has no checkbox, counts hidden items too, and is edited and deleted like an item', async () => {
     const page = await open()
     await expect

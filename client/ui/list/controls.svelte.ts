@@ -17,7 +17,7 @@ import { moved, linesOf, predecessor } from '../rows/order.ts'
 import { RowEditing } from './row-editing.svelte.ts'
 import { matchesSearch, searchKey } from './search-key.ts'
 import { Announcer } from './announcements.svelte.ts'
-import { visibleRows } from './visible-rows.ts'
+import { inVisibleSections, visibleRows } from './visible-rows.ts'
 import { focusTargetOf } from '../rows/steady-order.svelte.ts'
 import { Typists } from '../rows/typists.svelte.ts'
 import { keyOf } from '../../storage/web-storage.ts'
@@ -71,6 +71,7 @@ export class Controls extends RowEditing {
   /** Where the focus was before the rows were reordered. A field that loses focus in the reorder gets it back in the same frame. */
   rearranging: RowPositions['focus'] = null
 
+  readonly #draftAfter = $derived(this.editing?.what === 'draft' ? this.editing.after : null)
   readonly #visible = $derived.by(() => {
     const terms = searchTerms(this.search)
     const { shown, index } = this.order
@@ -80,6 +81,8 @@ export class Controls extends RowEditing {
       : visibleRows(shown, {
           terms,
           edited: this.editedId,
+          draftAfter: this.#draftAfter,
+          hasConflict: (id) => this.offline.conflicts.has(id),
           isHidden: (item) => this.done.hides(item),
           isFolded: (id) => this.folds.has(id),
         })
@@ -154,6 +157,7 @@ export class Controls extends RowEditing {
     this.folds.receive(next)
     this.items = next
     this.order.receive(this.done.inOrder(next))
+    this.rows.markRepeated(this.duplicates.repeatedRows())
     this.followAddedItem(items)
     this.#putBack(view.returned)
   }
@@ -292,7 +296,8 @@ export class Controls extends RowEditing {
 
   /** The rows among which this one moves. */
   arrangementFor(row: Item): Arrangement {
-    return { items: this.items, shown: this.order.shown, visible: this.visible, isSibling: (other) => this.done.isSibling(row, other) }
+    const shown = this.done.hidden && !this.isFiltered ? inVisibleSections(this.order.shown, this.visible) : this.order.shown
+    return { items: this.items, shown, visible: this.visible, isSibling: (other) => this.done.isSibling(row, other) }
   }
 
   again(id: ItemId): void {

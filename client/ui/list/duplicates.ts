@@ -4,6 +4,7 @@
  * are compared only with headings: one that the list has is not added again, and the lines below it go to the end of its section.
  */
 import { diffRows } from '../rows/diff.ts'
+import { duplicateKey } from '../../text/duplicate-key.ts'
 import { parseHeading } from '../../text/heading.ts'
 import type { Additions, Item, ItemId, NewItem } from '../../view.ts'
 
@@ -16,6 +17,8 @@ const HEADING = '\n'
 export class Duplicates {
   #items: readonly Item[] = []
   readonly #byKey = new Map<string, Set<Item>>()
+  /** The keys that several items have. */
+  readonly #sharedKeys = new Set<string>()
 
   /** Updates the index to this version of the list. Refused texts are displayed, but are not on the list. */
   of(items: readonly Item[]): this {
@@ -28,7 +31,25 @@ export class Duplicates {
     }
     for (const item of added)
       if (item.standing.is !== 'refused') this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
+    for (const key of [...removed, ...added].map(keyOf)) {
+      if ((this.#byKey.get(key)?.size ?? 0) > 1) this.#sharedKeys.add(key)
+      else this.#sharedKeys.delete(key)
+    }
     return this
+  }
+
+  /** The open rows that repeat an open row above them from another page, whose user may not have seen a warning. */
+  repeatedRows(): readonly ItemId[] {
+    if (this.#sharedKeys.size === 0) return []
+    const firstSessions = new Map<string, string>()
+    const repeated: ItemId[] = []
+    for (const item of this.#items) {
+      const key = keyOf(item)
+      if (item.done || item.standing.is === 'refused' || !this.#sharedKeys.has(key)) continue
+      if (!firstSessions.has(key)) firstSessions.set(key, sessionOf(item))
+      else if (firstSessions.get(key) !== sessionOf(item)) repeated.push(item.id)
+    }
+    return repeated
   }
 
   /** An item with this text, preferably an open one. */
@@ -98,23 +119,8 @@ export class Duplicates {
   }
 }
 
-/**
- * Ignores case, spacing, Unicode normalization, and the apostrophes that phones curl. Unlike search, it keeps accents: "pâté" must not
- * untick "pâte".
- */
-export function duplicateKey(text: string): string {
-  return (
-    text
-      .normalize('NFKD')
-      .toLowerCase()
-      .toUpperCase()
-      // The Turkish capital of "i" has a dot.
-      .replaceAll(/\p{Default_Ignorable_Code_Point}|(?<=I)\u0307/gu, '')
-      .replaceAll('’', "'")
-      .replaceAll(/\s+/g, ' ')
-      .trim()
-  )
-}
+/** An id begins with the session of the page that added the item. */
+const sessionOf = ({ id }: Item): string => id.slice(0, id.lastIndexOf('.') + 1)
 
 const keys = new WeakMap<Item, string>()
 

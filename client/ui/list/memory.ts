@@ -1,6 +1,7 @@
 /** Finds suggestions among the things that were on the list, and the section that each was last in. */
-import { duplicateKey, type Duplicates } from './duplicates.ts'
+import type { Duplicates } from './duplicates.ts'
 import { searchKey } from './search-key.ts'
+import { duplicateKey } from '../../text/duplicate-key.ts'
 import { characters } from '../../text/graphemes.ts'
 import type { Item, RememberedItem } from '../../view.ts'
 

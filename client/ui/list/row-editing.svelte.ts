@@ -1,7 +1,7 @@
 /** Inline editing of rows: holds the text being typed, and turns it into actions. */
 import { PendingAdds } from './pending-adds.ts'
 import { Drafts } from './drafts.svelte.ts'
-import { duplicateKey, Duplicates } from './duplicates.ts'
+import { Duplicates } from './duplicates.ts'
 import { Folds } from './folds.svelte.ts'
 import { ItemIndex } from './item-index.ts'
 import { typedLines } from './placement.ts'
@@ -13,6 +13,7 @@ import { RowStates } from '../rows/row-states.svelte.ts'
 import { movedWith } from '../rows/sections.ts'
 import { SteadyOrder, focusOn, rowOf } from '../rows/steady-order.svelte.ts'
 import { clean } from '../../text/clean.ts'
+import { duplicateKey } from '../../text/duplicate-key.ts'
 import type { Additions, Item, ItemId, NewItem, Action } from '../../view.ts'
 import { TEXT_MAX } from '../messages/items.ts'
 
@@ -71,7 +72,7 @@ export abstract class RowEditing {
     return editing !== null && where.what === 'draft' && where.after === editing.after
   }
 
-  /** The list's items by their text. Indexed on first use, so that opening a long list does not wait for it. */
+  /** The list's items by their text. */
   get duplicates(): Duplicates {
     return this.#duplicates.of(this.order.latest)
   }

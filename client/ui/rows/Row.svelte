@@ -18,6 +18,7 @@
   import CommitProgress from './CommitProgress.svelte'
   import { withLinks } from '../../text/web-links.ts'
   import type { Item } from '../../view.ts'
+  import { GENERAL } from '../messages/general.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { RECOVERY } from '../messages/recovery.ts'
   import { editConflictText } from '../messages/edit-conflict.ts'
@@ -48,14 +49,15 @@
   let description = $derived.by(() => {
     const standing = item.standing.is !== 'agreed' ? `mark-${item.id}` : changed === undefined ? null : `changed-${item.id}`
     const held = item.holder === undefined ? null : `held-${item.id}`
-    return [typists === undefined ? null : `typing-${item.id}`, held, standing].filter((id) => id !== null).join(' ') || null
+    const repeated = own.isRepeated ? `repeated-${item.id}` : null
+    return [typists === undefined ? null : `typing-${item.id}`, held, repeated, standing].filter((id) => id !== null).join(' ') || null
   })
 
   // A list may have thousands of rows, nearly all idle. Until a row becomes active, it is plain markup without timers or child components.
   let isActive = $state(false)
   $effect.pre(() => {
     const isMarked = conflicts !== undefined || changed !== undefined || item.other !== undefined || item.holder?.wasFirst === true
-    if (isMarked || item.standing.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
+    if (isMarked || own.isRepeated || item.standing.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
   })
   let links = $derived(HAS_LINK.test(item.text) ? withLinks(item.text) : null)
   /** Getters instead of calls in the markup, which would add two signals to each of thousands of rows. */
@@ -137,6 +139,7 @@
     <ItemHolder {item} holder={item.holder} {controls} {locked} quiet={typists !== undefined} />
   {/if}
   {#if isActive}
+    {#if own.isRepeated}<span class="repeated" id="repeated-{item.id}">{GENERAL.onTheListAlready}</span>{/if}
     {#if changed !== undefined}
       <ChangeMarker
         item={item.id}
@@ -412,6 +415,18 @@
     color: var(--trouble);
     font-size: var(--text-s);
   }
+  /* Mostly inside the text's padding, so that the rows below hardly move when it comes or goes. */
+  .row > .repeated {
+    grid-column: 3 / -1;
+    min-height: 0;
+    margin-top: calc((1.5 * var(--text-row) - var(--row)) / 2);
+    padding: 0 var(--s2) var(--s1);
+    color: var(--ink-2);
+    font-size: var(--text-s);
+    line-height: 1.2;
+    pointer-events: none;
+    user-select: none;
+  }
   /* A row's notes go in the margin if the window is wide enough. */
   .row > :global(.say) {
     display: none;
@@ -510,7 +525,8 @@
     .row.dragged {
       transform: translateY(-4px);
     }
-    .why {
+    .why,
+    .row > .repeated {
       grid-column: 2 / -1;
       padding-inline: 0.25rem;
     }
@@ -572,6 +588,7 @@
     .more,
     .take,
     .why,
+    .repeated,
     .row > :global(.say) {
       display: none;
     }

@@ -1,6 +1,6 @@
 /**
- * Per-row state that only one row has at a time: the open edit and the tab stop. If all rows read one shared signal instead, every key
- * press would make Svelte check thousands of rows.
+ * Per-row state that few rows have at a time, such as the open edit and the tab stop. If all rows read one shared signal instead, every
+ * key press would make Svelte check thousands of rows.
  */
 import type { Editing } from './editing.ts'
 import type { ItemId } from '../../view.ts'
@@ -10,12 +10,15 @@ export class RowState {
   editing = $state.raw<Editing | null>(null)
   /** This row is the list's single tab stop. */
   isCurrent = $state(false)
+  /** This row repeats one above it. */
+  isRepeated = $state(false)
 }
 
 export class RowStates {
   readonly #all = new Map<ItemId, RowState>()
   #edited: RowState | null = null
   #current: RowState | null = null
+  #repeated: ReadonlySet<RowState> = new Set()
 
   of(id: ItemId): RowState {
     const known = this.#all.get(id)
@@ -40,10 +43,16 @@ export class RowStates {
     this.#current = current
   }
 
+  markRepeated(ids: readonly ItemId[]): void {
+    const repeated = new Set(ids.map((id) => this.of(id)))
+    for (const row of [...this.#repeated, ...repeated]) row.isRepeated = repeated.has(row)
+    this.#repeated = repeated
+  }
+
   /** Drops the state of removed rows, once many have accumulated. */
   prune(rows: readonly { readonly id: ItemId }[]): void {
     if (this.#all.size < rows.length * 2 + 1_000) return
     const ids = new Set(rows.map(({ id }) => id))
-    for (const id of this.#all.keys()) if (!ids.has(id)) this.#all.delete(id)
+    for (const [id, row] of this.#all) if (!ids.has(id) && !this.#repeated.has(row)) this.#all.delete(id)
   }
 }
