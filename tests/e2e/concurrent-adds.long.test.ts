@@ -30,4 +30,10 @@ test('C37: when the devices meet again, both show one section and point out the 
     }
     await ben.page.getByRole('checkbox', { name: 'Ginger' }).first().tap()
     await expect.poll(() => marks(ana).count()).toBe(0)
+
+    // Ana is still typing below her heading when Ben starts another section.
+    await ben.page.getByRole('combobox', { name: 'Add an item' }).pressSequentially('Dairy:\n')
+    await ana.page.getByRole('heading', { name: 'Dairy' }).waitFor()
+    await ana.page.keyboard.type('Pie\n')
+    await expect.poll(() => rowsOf(ben)).toMatch(/ Pie Dairy$/)
   }))

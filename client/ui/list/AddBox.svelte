@@ -8,7 +8,7 @@
   import Icon from '../components/Icon.svelte'
   import { undoShortcut } from './keys.ts'
   import { isSticking, ListEnd } from './list-end.svelte.ts'
-  import { typedLines } from './placement.ts'
+  import { chosenHeading, typedLines, type TypedHeading } from './placement.ts'
   import Suggestions from './Suggestions.svelte'
   import { handleInput } from '../rows/line-breaks.ts'
   import { FOCUS_TARGET } from '../rows/steady-order.svelte.ts'
@@ -17,7 +17,7 @@
   import { handlePaste } from '../browser/paste.ts'
   import { refuseHugeText } from '../browser/size-guard.ts'
   import { itemsOf } from '../../text/pasted.ts'
-  import type { ItemId, NewItem } from '../../view.ts'
+  import type { NewItem } from '../../view.ts'
   import { GENERAL } from '../messages/general.ts'
   import { ITEM, TEXT_MAX, tooLong } from '../messages/items.ts'
   import { addedToText, goToText } from '../messages/suggestions.ts'
@@ -49,12 +49,9 @@
   let activeText = $state<string | null>(null)
   let active = $derived(options.findIndex((option) => option.text === activeText))
 
-  /** The existing heading that the user typed last. New items go to its section until the field loses focus. */
-  let chosenId = $state<ItemId | null>(null)
-  let chosen = $derived.by(() => {
-    const item = chosenId === null ? undefined : controls.item(chosenId)
-    return item?.heading ? item : null
-  })
+  /** The heading that the user typed last. New items go to its section until the field loses focus. */
+  let typedHeading = $state.raw<TypedHeading | null>(null)
+  let chosen = $derived(typedHeading && chosenHeading(typedHeading, controls.order.shown, controls.duplicates))
   let placeholder = $derived(chosen === null ? GENERAL.addAnItem : goToText(chosen.text))
 
   /** `previous`: the field's text before a list was pasted, which undo restores. */
@@ -64,7 +61,7 @@
     if (items.some(({ section }) => section === undefined)) end.isHere = true
     if (items.length === 1) reportSection(items[0]!)
     const heading = lines.findLast((line) => line.heading)
-    if (heading !== undefined) chosenId = controls.duplicates.findHeading(heading.text)?.id ?? null
+    if (heading !== undefined) typedHeading = { text: heading.text, id: controls.duplicates.findHeading(heading.text)?.id ?? null }
     if (heading !== undefined && chosen !== null) controls.announcer.announce(placeholder)
     drafts.box = ''
     close()
@@ -120,7 +117,7 @@
   function onblur(): void {
     close()
     // The field keeps the focus while the user is in another window.
-    if (document.activeElement !== field) chosenId = null
+    if (document.activeElement !== field) typedHeading = null
   }
 
   /** Moves through the suggestions, and past either end back to the typed text. Opens them if they are closed. */

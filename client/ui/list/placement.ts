@@ -3,7 +3,7 @@ import type { Duplicates } from './duplicates.ts'
 import type { Memory } from './memory.ts'
 import { linesOf } from '../rows/order.ts'
 import { parseHeading } from '../../text/heading.ts'
-import type { ItemId, NewItem } from '../../view.ts'
+import type { Item, ItemId, NewItem } from '../../view.ts'
 
 /** Like `linesOf`, but a line such as "Dairy:" becomes a heading. */
 export function typedLines(text: string): readonly NewItem[] {
@@ -11,6 +11,24 @@ export function typedLines(text: string): readonly NewItem[] {
     const heading = parseHeading(line.text)
     return heading === null ? line : { text: heading, done: false, heading: true }
   })
+}
+
+export interface TypedHeading {
+  readonly text: string
+  /** Null if the list did not have the heading yet. */
+  readonly id: ItemId | null
+}
+
+/**
+ * The heading under which the lines after `typed` go, even if it was merged or another user has added a section below it. Null for the end
+ * of the list, which is where a new heading starts out.
+ */
+export function chosenHeading(typed: TypedHeading, rows: readonly Item[], list: Duplicates): Item | null {
+  const headings = rows.filter(({ heading }) => heading)
+  const last = headings.at(-1)?.id
+  const heading = headings.find(({ id }) => id === typed.id) ?? list.findHeading(typed.text, last)
+  const isAboveLast = headings.slice(0, -1).some(({ id }) => id === heading?.id)
+  return typed.id !== null || isAboveLast ? heading : null
 }
 
 export interface Sections {
