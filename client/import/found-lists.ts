@@ -1,12 +1,12 @@
-/** Collects the lists of all chosen files for a preview, and tells a sheet of notes from the lists beside it. */
+/** Collects the lists of all chosen files for a preview, and tells notes and second copies from the lists beside it. */
 import { hasHeadings } from '../text/heading.ts'
 import type { ListCopy } from '../view.ts'
-import { listNameFromFile } from './file-names.ts'
+import { extensionOf, listNameFromFile } from './file-names.ts'
 import { listsIn, type FileContent } from './parse.ts'
 import { headingOf } from './sections.ts'
 import { bareName } from './table-header.ts'
 import type { Table } from './table.ts'
-import { asLines, type ImportedLine } from './types.ts'
+import { asLines, type ImportedLine, type ReportUnread } from './types.ts'
 
 export interface FoundList extends ListCopy {
   readonly uncertain: boolean
@@ -33,13 +33,51 @@ const NOTES_NAME = new RegExp(
 )
 
 export function listsInFiles(files: readonly ParsedFile[]): readonly FoundList[] {
-  const lists = files.flatMap(({ file, text, content }) => {
+  const lists = files.flatMap((source) => {
+    const { file, content } = source
     const table = content.is === 'table' ? content.table : null
     const isNotes = table !== null && looksLikeNotes(listNameFromFile(file), table)
-    return listsIn(file, text).map(({ name, items, uncertain = false }) => ({ name, items, uncertain, isNotes, table }))
+    return listsOf(source).map(({ name, items, uncertain = false }) => ({ name, items, uncertain, isNotes, table }))
   })
   const hasRealList = lists.some(({ isNotes, items }) => !isNotes && items.length > 0)
   return hasRealList ? lists : lists.map((list) => ({ ...list, isNotes: false }))
+}
+
+const parsedLists = new WeakMap<ParsedFile, ReturnType<typeof listsIn>>()
+
+function listsOf(source: ParsedFile): ReturnType<typeof listsIn> {
+  const lists = parsedLists.get(source) ?? listsIn(source.file, source.text)
+  parsedLists.set(source, lists)
+  return lists
+}
+
+export function linesOf(content: FileContent): readonly ImportedLine[] {
+  if (content.is === 'unknown') return []
+  return content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)
+}
+
+/** The files whose lists are all in files of another format too, with the same names, items and ticks. */
+export function findCopies(files: readonly ParsedFile[]): ReadonlySet<ParsedFile> {
+  const copies = new Set<ParsedFile>()
+  if (files.length < 2) return copies
+  const formatOfList = new Map<string, string>()
+  for (const source of files.toSorted((a, b) => listsOf(b).length - listsOf(a).length)) {
+    const format = extensionOf(source.file)
+    const keys = listsOf(source).map(({ name, items }) => JSON.stringify([name, items]))
+    if (keys.length > 0 && keys.every((key) => (formatOfList.get(key) ?? format) !== format)) copies.add(source)
+    else for (const key of keys) formatOfList.set(key, format)
+  }
+  return copies
+}
+
+/** Reports the lines of a file that its lists lack, apart from the names of lists and columns. */
+export function reportExcluded(source: ParsedFile, report: ReportUnread): void {
+  const names = new Set(listsOf(source).map(({ name }) => name))
+  if (names.size === 0) return report({ name: source.file, why: 'unknown' })
+  for (const { text, excluded, kind } of linesOf(source.content)) {
+    const isName = source.content.is === 'table' ? kind === undefined : names.has(text) || names.has(text.replace(/[:：]$/, ''))
+    if (excluded && !isName) report({ name: text, why: 'aside' })
+  }
 }
 
 function looksLikeNotes(name: string, table: Table): boolean {

@@ -1,11 +1,14 @@
 /** Reads and parses the files or the text of one import, within the size limits. Every failure becomes a refusal. */
 import { LINES_MAX, LINE_LENGTH_MAX, OFFERED_ITEMS_MAX, TOTAL_LINES_MAX } from '../text/size.ts'
-import { readArchive } from './archives.ts'
+import { readArchive, type ArchiveFailure } from './archives.ts'
+import { selectFiles, withoutDuplicates } from './file-names.ts'
 import { ByteBudget, decodeFile, detectBinary, type FileText, type ImportFailure } from './file-text.ts'
+import { findCopies, linesOf, reportExcluded } from './found-lists.ts'
 import { estimateLines } from './line-count.ts'
+import { applyNoteIndexes } from './note-index.ts'
 import { contentOf, type FileContent } from './parse.ts'
 import { mergeTaskFiles } from './task-files.ts'
-import type { ImportedLine } from './types.ts'
+import type { ImportedLine, ReportUnread, Unread } from './types.ts'
 
 /** Whether everything goes into one list, or each list that is found becomes a new one. */
 export type ImportTarget = 'one-list' | 'new-lists'
@@ -18,17 +21,17 @@ export interface ImportSource extends FileText {
 export interface Refused {
   readonly file: string
   /** `nothing`: it contains no text that could become an item. */
-  readonly why: ImportFailure | 'nothing'
+  readonly why: ArchiveFailure | 'nothing'
 }
 
 /** The data of a picture that is embedded in Markdown or HTML. It can make one line megabytes long. */
 const EMBEDDED_PICTURE = /([(<"']data:image\/[\w+]{1,10};base64,)[\w+/=]+/g
 /** More spaces and line breaks in a row than an item can hold. Several parsers take quadratic time on them. */
 const LONG_GAP = /(?<![ \r\n])[ \r\n]{2001}[ \r\n]*/g
-const ALWAYS_REPORTED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
+const ALWAYS_REFUSED: ReadonlySet<Refused['why']> = new Set(['too-many-items', 'long-line', 'failed'])
 
-export function readPasted(text: string, target: ImportTarget): readonly (ImportSource | Refused)[] {
-  return parseOrRefuse([{ file: '', text }], target)
+export function readPasted(text: string, target: ImportTarget, report: ReportUnread = () => {}): readonly (ImportSource | Refused)[] {
+  return parseOrRefuse([{ file: '', text }], target, report)
 }
 
 /** Why pasted text is too large to be parsed or shown, or null. */
@@ -37,27 +40,45 @@ export function checkPasted(text: string, target: ImportTarget): Refused | null 
   return 'why' in counted ? counted : null
 }
 
-/** `languages`: the browser's languages. Never rejects. */
+/** `languages`: the browser's languages. `report` gets whatever is neither read nor refused. Never rejects. */
 export async function readFiles(
   files: readonly File[],
   target: ImportTarget,
   languages: readonly string[],
+  report: ReportUnread = () => {},
 ): Promise<readonly (ImportSource | Refused)[]> {
-  if (files.length === 0) return [{ file: '', why: 'nothing' }]
+  const inFolders = files.flatMap((file) => (folderOf(file) !== '' ? [{ name: file.webkitRelativePath, file }] : []))
+  const loose = files.filter((file) => folderOf(file) === '')
+  const selected = [...selectFiles(inFolders, report).map(({ file }) => file), ...withoutDuplicates(loose, report)]
+  if (selected.length === 0) return [{ file: '', why: 'nothing' }]
   const budget = new ByteBudget()
   const opened: (readonly (FileText | Refused)[])[] = []
-  for (const file of files) opened.push(await open(file, budget, languages).catch(() => [{ file: file.name, why: 'failed' }] as const))
-  return parseOrRefuse(opened.flat(), target)
+  for (const file of selected)
+    opened.push(await open(file, budget, languages, report).catch(() => [{ file: file.name, why: 'failed' }] as const))
+  return parseOrRefuse(opened.flat(), target, report)
 }
 
-async function open(from: File, budget: ByteBudget, languages: readonly string[]): Promise<readonly (FileText | Refused)[]> {
+const folderOf = (file: File): string => (file.webkitRelativePath || '').replace(/[^/]*$/, '')
+
+async function open(
+  from: File,
+  budget: ByteBudget,
+  languages: readonly string[],
+  report: ReportUnread,
+): Promise<readonly (FileText | Refused)[]> {
   const file = from.name
   const start = new Uint8Array(await from.slice(0, 64 * 1024).arrayBuffer())
   const binary = detectBinary(start)
   if (binary === 'workbook') {
     const unreadable: Refused[] = []
-    const texts = await readArchive(file, from, languages, { budget, onUnreadable: (inner, why) => unreadable.push({ file: inner, why }) })
+    const unread: Unread[] = []
+    const texts = await readArchive(file, from, languages, {
+      budget,
+      report: (one) => unread.push(one),
+      onUnreadable: (inner, why) => unreadable.push({ file: inner, why }),
+    })
     if (typeof texts === 'string') return [{ file, why: texts }]
+    for (const one of unread) report(one)
     return texts.length + unreadable.length === 0
       ? [{ file, why: 'nothing' }]
       : [...texts.map((text) => ({ ...text, archive: file })), ...unreadable]
@@ -67,20 +88,29 @@ async function open(from: File, budget: ByteBudget, languages: readonly string[]
   const decoded = decodeFile(start.length === from.size ? start : new Uint8Array(await from.arrayBuffer()), ...languages)
   if (!decoded.ok) return [{ file, why: decoded.why }]
   budget.spend(from.size)
-  return [{ file, folder: (from.webkitRelativePath || '').replace(/[^/]*$/, ''), text: decoded.text }]
+  const folder = folderOf(from)
+  return [{ file, folder, text: decoded.text, ...(folder !== '' && { archive: folder.slice(0, folder.indexOf('/')) }) }]
 }
 
 /** Catches the exceptions of steps that work on all texts together, which no single file can be blamed for. */
-function parseOrRefuse(opened: readonly (FileText | Refused)[], target: ImportTarget): readonly (ImportSource | Refused)[] {
+function parseOrRefuse(
+  opened: readonly (FileText | Refused)[],
+  target: ImportTarget,
+  report: ReportUnread,
+): readonly (ImportSource | Refused)[] {
   try {
-    return parseAll(opened, target)
+    return parseAll(opened, target, report)
   } catch {
     return [{ file: '', why: 'failed' }]
   }
 }
 
 /** Counts the lines of all texts before any of them is parsed. */
-function parseAll(opened: readonly (FileText | Refused)[], target: ImportTarget): readonly (ImportSource | Refused)[] {
+function parseAll(
+  opened: readonly (FileText | Refused)[],
+  target: ImportTarget,
+  report: ReportUnread,
+): readonly (ImportSource | Refused)[] {
   const counted = opened.map((one) => ('why' in one ? one : count(one, target)))
   const texts = counted.filter((one) => 'text' in one)
   const excess = checkTotal(
@@ -88,20 +118,35 @@ function parseAll(opened: readonly (FileText | Refused)[], target: ImportTarget)
     target,
   )
   if (excess !== null) return [{ file: '', why: excess }]
-  const results = withoutArchiveMetadata(mergeTaskFiles(texts).map((from) => ({ archive: from.archive, result: parse(from, target) })))
+  const parsed = parseEach(mergeTaskFiles(applyNoteIndexes(texts, report)), target, report)
+  const sources = parsed.filter((one) => 'content' in one)
+  const copies = findCopies(sources)
+  for (const source of sources) {
+    if (copies.has(source)) report({ name: source.file, why: 'copy' })
+    // The preview of one source for one list shows the excluded lines itself.
+    else if (target === 'new-lists' || sources.length - copies.size > 1) reportExcluded(source, report)
+  }
+  const results = parsed.filter((one) => 'why' in one || !copies.has(one))
   const offered = results.reduce((sum, result) => sum + ('why' in result ? 0 : countItems(linesOf(result.content))), 0)
   if (target === 'one-list' && offered > OFFERED_ITEMS_MAX) return [{ file: '', why: 'too-many-items' }]
   return [...results, ...counted.filter((one) => 'why' in one)]
 }
 
-/** Exports are full of files without a list. They are not reported one by one, but an archive that has nothing else is. */
-function withoutArchiveMetadata(
-  parsed: readonly { readonly archive: string | undefined; readonly result: ImportSource | Refused }[],
-): readonly (ImportSource | Refused)[] {
-  const kept = parsed.filter(({ archive, result }) => archive === undefined || !('why' in result) || ALWAYS_REPORTED.has(result.why))
-  const empty = new Set(parsed.map(({ archive }) => archive))
-  for (const { archive } of kept) empty.delete(archive)
-  return [...kept.map(({ result }) => result), ...Array.from(empty, (file = ''): Refused => ({ file, why: 'nothing' }))]
+/** Exports are full of files without a list. They are only named, but an archive or folder that has nothing else is refused. */
+function parseEach(texts: readonly FileText[], target: ImportTarget, report: ReportUnread): readonly (ImportSource | Refused)[] {
+  const empty = new Set(texts.map(({ archive }) => archive))
+  const kept = texts.flatMap((from) => {
+    const unread: Unread[] = []
+    const result = parse(from, target, (one) => unread.push(one))
+    for (const one of unread) report({ ...one, name: one.name || ('why' in result ? from.file : '') })
+    if (from.archive === undefined || !('why' in result) || ALWAYS_REFUSED.has(result.why)) {
+      empty.delete(from.archive)
+      return [result]
+    }
+    if (unread.length === 0 || unread.some(({ why }) => why !== 'deleted')) report({ name: from.file, why: 'unknown' })
+    return []
+  })
+  return [...kept, ...Array.from(empty, (file = ''): Refused => ({ file, why: 'nothing' }))]
 }
 
 function count(from: FileText, target: ImportTarget): (FileText & { readonly lines: number }) | Refused {
@@ -124,9 +169,9 @@ function checkTotal(lines: number, target: ImportTarget): ImportFailure | null {
   return lines > TOTAL_LINES_MAX ? 'too-many-lines' : null
 }
 
-function parse({ file, text }: FileText, target: ImportTarget): ImportSource | Refused {
+function parse({ file, text }: FileText, target: ImportTarget, report: ReportUnread): ImportSource | Refused {
   try {
-    const content = contentOf(file, text)
+    const content = contentOf(file, text, report)
     if (content.is === 'unknown') return { file, why: content.format }
     const lines = linesOf(content)
     if (content.is === 'lines' && lines.length === 0) return { file, why: 'nothing' }
@@ -136,9 +181,6 @@ function parse({ file, text }: FileText, target: ImportTarget): ImportSource | R
     return { file, why: 'failed' }
   }
 }
-
-const linesOf = (content: ImportSource['content']): readonly ImportedLine[] =>
-  content.is === 'lines' ? content.lines : content.table.linesOf(content.table.likely)
 
 /** Lines that are left out by default need no room in the list, but the preview still draws them, so they count half. */
 const countItems = (lines: readonly ImportedLine[]): number => lines.reduce((sum, { excluded }) => sum + (excluded ? 0.5 : 1), 0)

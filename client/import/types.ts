@@ -23,7 +23,7 @@ export interface Unread {
   readonly name: string
   /**
    * `unknown`: no list was found in it. `deleted`: it is in the bin, archived or cancelled. `copy`: the same items were read elsewhere.
-   * `media`: a picture or attachment. `aside`: a comment, footnote, header or footer. `event`: a calendar entry that is not a task.
+   * `media`: a picture or attachment. `aside`: text beside the list, such as a comment. `event`: a calendar entry that is not a task.
    */
   readonly why: 'unknown' | 'deleted' | 'hidden' | 'copy' | 'media' | 'aside' | 'event'
 }

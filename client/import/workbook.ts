@@ -1,32 +1,50 @@
 /** Converts the visible sheets of an Excel workbook to tab-separated text. */
 import { LINES_MAX } from '../text/size.ts'
 import { FILE_BYTES, ImportError, type FileText } from './file-text.ts'
-import { findTags, parseRelationships, readPart } from './office-parts.ts'
-import { zipUncompressed, type Zip } from './zip.ts'
+import { baseName } from './file-names.ts'
+import { decodeEntities, findTags, parseRelationships, readPart } from './office-parts.ts'
+import type { ReportUnread } from './types.ts'
+import { DamagedZipError, zipUncompressed, type Zip } from './zip.ts'
 
 export const WORKBOOK_PART = 'xl/workbook.xml'
 const RELATIONSHIPS_PART = 'xl/_rels/workbook.xml.rels'
+const RELATIONSHIP_TYPES = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
 /** The reader fills the rectangle up to the last row and column, however few cells have a value. */
 const CELLS_MAX = 5_000_000
+/** Excel's own limit. */
+const COLUMNS_MAX = 16_384
 /** The column and row of a cell that has content. Cells that are only formatted close themselves. */
 const FILLED_CELL = /<(?:\w+:)?c\s(?:[^<>]{0,200}\s)?r=["']([A-Z]{1,3})(\d+)["'][^<>]{0,200}(?<!\/)>(?!<\/)/g
 
-export async function readWorkbook(file: string, zip: Zip): Promise<readonly FileText[]> {
-  const [workbook, relationships] = [await readPart(zip, WORKBOOK_PART), await readPart(zip, RELATIONSHIPS_PART)]
-  const related = parseRelationships(relationships, 'xl/')
+/** `main`: the path of the part that lists the sheets. */
+export async function readWorkbook(file: string, zip: Zip, main: string, report: ReportUnread): Promise<readonly FileText[]> {
+  const folder = main.slice(0, -baseName(main).length)
+  const workbook = await readPart(zip, main)
+  const related = parseRelationships(await readPart(zip, `${folder}_rels/${baseName(main)}.rels`), folder)
   const worksheets = new Map(related.flatMap(({ id, type, part }) => (type === 'worksheet' ? [[id, part]] : [])))
-  const visible = findTags(workbook, 'sheet').flatMap(({ id = '', state = 'visible' }, at) => {
+  const visible = findTags(workbook, 'sheet').flatMap(({ id = '', name = '', state = 'visible' }, at) => {
     const part = worksheets.get(id)
-    return part === undefined || state !== 'visible' ? [] : [{ part, number: at + 1 }]
+    if (part !== undefined && state === 'visible') return [{ id, part, number: at + 1 }]
+    report({ name: decodeEntities(name), why: state === 'visible' ? 'unknown' : 'hidden' })
+    return []
   })
-  const parts: Record<string, string> = { [WORKBOOK_PART]: workbook, [RELATIONSHIPS_PART]: relationships }
-  for (const { part } of visible) {
-    parts[part] = await readPart(zip, part)
-    checkSheetSize(parts[part])
+  // The reader compares paths literally, so it gets every part under a fixed name.
+  const targets = visible.map(
+    ({ id, number }) => `<Relationship Id="${id}" Type="${RELATIONSHIP_TYPES}/worksheet" Target="worksheets/sheet${number}.xml"/>`,
+  )
+  const parts: Record<string, string> = {
+    [WORKBOOK_PART]: workbook,
+    [RELATIONSHIPS_PART]: `<Relationships>${targets.join('')}</Relationships>`,
+  }
+  for (const { part, number } of visible) {
+    if (zip.find(part) === undefined) throw new DamagedZipError('A sheet is missing')
+    const xml = withAddresses(await readPart(zip, part))
+    checkSheetSize(xml)
+    parts[`xl/worksheets/sheet${number}.xml`] = xml
   }
   for (const shared of ['sharedStrings', 'styles']) {
-    const part = related.find(({ type }) => type === shared)?.part ?? `xl/${shared}.xml`
-    if (zip.find(part) !== undefined) parts[part] = await readPart(zip, part)
+    const xml = await readPart(zip, related.find(({ type }) => type === shared)?.part ?? `${folder}${shared}.xml`)
+    if (xml !== '') parts[`xl/${shared}.xml`] = xml
   }
   // The reader would inflate large parts in a blob: worker, which the Content Security Policy forbids. It gets them uncompressed.
   const stored = zipUncompressed(parts)
@@ -38,13 +56,28 @@ export async function readWorkbook(file: string, zip: Zip): Promise<readonly Fil
   return sheets.map(({ sheet, text }) => ({ file: sheets.length === 1 ? file : `${sheet}.xlsx`, text: `sep=\t\n${text}` }))
 }
 
+/** A row or cell without an address follows the previous one. The reader needs every address. */
+function withAddresses(xml: string): string {
+  let [row, column] = [0, 0]
+  return xml.replaceAll(/(<(?:\w+:)?(row|c))((?:[\s/][^<>]*)?>)/g, (tag, start: string, name: string, rest: string) => {
+    const [given, letters = '', digits] = /\sr\s*=\s*["']([A-Z]*)(\d+)/.exec(rest) ?? []
+    if (given !== undefined) [row, column] = [Number(digits), columnNumber(letters)]
+    else if (name === 'row') [row, column] = [row + 1, 0]
+    else if (++column > COLUMNS_MAX) throw new ImportError('too-large')
+    return given === undefined ? `${start} r="${columnLetters(column)}${row}"${rest}` : tag
+  })
+}
+
+const columnNumber = (letters: string): number => letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
+const columnLetters = (column: number): string =>
+  column === 0 ? '' : columnLetters(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26))
+
 function checkSheetSize(xml: string): void {
   const rows = new Set<string>()
   let [lastRow, lastColumn] = [0, 0]
   for (const [, letters = '', row = ''] of xml.matchAll(FILLED_CELL)) {
-    const column = letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
     lastRow = Math.max(lastRow, Number(row))
-    lastColumn = Math.max(lastColumn, column)
+    lastColumn = Math.max(lastColumn, columnNumber(letters))
     if (rows.add(row).size > LINES_MAX) throw new ImportError('too-many-items')
   }
   if (lastRow * lastColumn > CELLS_MAX) throw new ImportError('too-large')

@@ -42,7 +42,7 @@ describe('zip archive import', () => {
 
   test('rejects an archive that is too large when unzipped, corrupt, or in an unsupported office format', async () => {
     expect(await read('a.zip', zip({ 'a.txt': 'a'.repeat(FILE_BYTES), 'b.txt': 'b' }))).toBe('too-large')
-    expect(await read('a.zip', zip({ 'a.txt': 'Milk' }).subarray(0, 40))).toBe('workbook')
+    expect(await read('a.zip', zip({ 'a.txt': 'Milk' }).subarray(0, 40))).toBe('damaged')
     expect(await read('a.ods', zip({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': '<a/>' }))).toBe('workbook')
     expect(await read('a.xls', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0))).toBe('workbook')
   })
@@ -64,7 +64,7 @@ describe('zip archive import', () => {
 
   test('a falsely declared size neither evades the limit nor truncates the text', async () => {
     const declaringFourBytes = (text: string): Uint8Array => withRecord(zip({ 'a.txt': text }), (record) => record.writeUInt32LE(4, 24))
-    expect(await listsOf('a.zip', declaringFourBytes('Milk\nEggs'))).toEqual(['a: Milk | Eggs'])
+    expect(await listsOf('a.zip', declaringFourBytes('Milk\nEggs'))).toBe('damaged')
     expect(await read('a.zip', declaringFourBytes('a'.repeat(FILE_BYTES + 1)))).toBe('too-large')
   })
 
@@ -83,7 +83,7 @@ describe('zip archive import', () => {
   })
 
   test('reads a name in the DOS code page, as Windows writes it', async () => {
-    const dos = withRecord(zip({ 'Eink_ufe.txt': 'Milk' }), (record) => record.writeUInt8(0x84, 46 + 4))
+    const dos = withRecord(zip({ 'Eink_ufe.txt': 'Milk' }).with(30 + 4, 0x84), (record) => record.writeUInt8(0x84, 46 + 4))
     expect(await listsOf('a.zip', dos)).toEqual(['Einkäufe: Milk'])
   })
 

@@ -5,7 +5,13 @@ import { collectFiles } from '../../client/import/folders.ts'
 function folder(fullPath: string, entries: readonly FileSystemEntry[]): FileSystemEntry {
   const batches = Array.from({ length: Math.ceil(entries.length / 100) }, (_, at) => entries.slice(at * 100, at * 100 + 100))
   const readEntries = (callback: (batch: readonly FileSystemEntry[]) => void): void => callback(batches.shift() ?? [])
-  return { isDirectory: true, isFile: false, fullPath, createReader: () => ({ readEntries }) } as unknown as FileSystemEntry
+  return {
+    isDirectory: true,
+    isFile: false,
+    fullPath,
+    name: fullPath.replace(/.*\//, ''),
+    createReader: () => ({ readEntries }),
+  } as unknown as FileSystemEntry
 }
 
 function file(fullPath: string): FileSystemEntry {
@@ -18,12 +24,12 @@ function file(fullPath: string): FileSystemEntry {
   } as unknown as FileSystemEntry
 }
 
-test('collects the importable files of a dropped folder, across subfolders and batches of entries', async () => {
+test('collects the files of a dropped folder with their paths, across subfolders and batches of entries', async () => {
   const notes = Array.from({ length: 250 }, (_, at) => file(`/Takeout/Keep/${at}.json`))
   const keep = folder('/Takeout/Keep', [...notes, file('/Takeout/Keep/photo.jpg'), file('/Takeout/Keep/Labels.txt')])
-  const names = (await collectFiles([folder('/Takeout', [keep, file('/Takeout/archive_browser.html')]), file('/list')])).map(
-    ({ name }) => name,
+  const names = (await collectFiles([folder('/Takeout', [keep, folder('/Takeout/.git', notes)]), file('/list')])).map(
+    ({ name, webkitRelativePath }) => webkitRelativePath || name,
   )
-  expect(names).toHaveLength(251)
-  expect(names.slice(-2)).toEqual(['249.json', 'list'])
+  expect(names).toHaveLength(254)
+  expect(names.slice(-3)).toEqual(['Takeout/Keep/Labels.txt', 'Takeout/.git', 'list'])
 })

@@ -92,7 +92,7 @@ test('far more items than a list holds are not offered for one list', async () =
 
 test('a long run of blank lines or spaces is shortened before parsing', async () => {
   await outcomes('one-list', { 'a.md': `- Rye${'\n'.repeat(30_000)}- Rolled${' '.repeat(30_000)}oats` })
-  expect(contentOf).toHaveBeenCalledWith('a.md', '- Rye\n\n- Rolled oats')
+  expect(contentOf).toHaveBeenCalledWith('a.md', '- Rye\n\n- Rolled oats', expect.any(Function))
 })
 
 test('files and archives share one size limit', async () => {
@@ -121,9 +121,9 @@ test('a file that the browser can no longer read is reported', async () => {
   expect(await readFiles([file], 'one-list', ['en'])).toEqual([{ file: 'moved.txt', why: 'failed' }])
 })
 
-test('a damaged file in an archive is reported, and a file without a list only if there is nothing else', async () => {
+test('a damaged file in an archive is refused, and a file without a list only if there is nothing else', async () => {
   const archive = zip({ 'a.txt': 'Rye', 'b.zip': 'PK', 'settings.json': '{}' })
-  expect(await outcomes('one-list', { 'a.zip': archive })).toEqual(['a.txt', 'b.zip: workbook'])
+  expect(await outcomes('one-list', { 'a.zip': archive })).toEqual(['a.txt', 'b.zip: damaged'])
   expect(await outcomes('one-list', { 'a.zip': zip({ 'settings.json': '{}' }) })).toEqual(['a.zip: nothing'])
 })
 

@@ -1,9 +1,10 @@
 /** What the import previews show: ticks, uncertain guesses, and the rows and sheets that are left out. */
+import { unzipSync } from 'fflate'
 import type { Locator, Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { en } from '../../client/i18n/en.ts'
 import { dropOrPaste, dropOrPasteAll } from '../support/drop-or-paste.ts'
-import { workbook } from '../support/zip-files.ts'
+import { wordDocument, workbook, zip } from '../support/zip-files.ts'
 import { galleryPages } from './gallery-pages.ts'
 
 const openPage = galleryPages()
@@ -69,4 +70,20 @@ test('on the front page, each of many lists shows its first items, and the other
   await expect.poll(() => announcedAs(page, 'Done')).toEqual(files.map((_, n) => `Kite ${n}`))
   await sheetOf(page).getByText('2 more').last().press('Enter')
   await expect.poll(async () => (await announcedAs(page, 'Done')).at(-1)).toBe('Net 79')
+})
+
+test('the preview names what it did not read, until another file is chosen', async () => {
+  const page = await openPage('state=front')
+  const parts = unzipSync(wordDocument('<w:p><w:r><w:t>Kite</w:t></w:r></w:p>'))
+  const document = zip({ ...parts, 'word/footnotes.xml': '<w:p><w:t>The red one</w:t></w:p>' })
+  const scans = Object.fromEntries(Array.from({ length: 5 }, (_, at) => [`Scan ${at}.pdf`, '%PDF']))
+  await dropOrPasteAll(page, 'drop', '', { 'Trip.zip': [...zip({ 'Van.docx': document, ...scans })] })
+  const note = page.getByRole('region', { name: 'Not imported' })
+  await note.getByText('The red one').waitFor()
+  await note.getByText('2 more').press('Enter')
+  await note.getByText('Scan 4.pdf').waitFor()
+  const cutOff = { name: 'Van.docx', mimeType: 'application/zip', buffer: Buffer.from(document.subarray(0, -30)) }
+  await sheetOf(page).locator('input[type=file]').setInputFiles(cutOff)
+  await page.getByRole('alert').getByText(en.unread.damaged).waitFor()
+  expect(await note.count()).toBe(0)
 })

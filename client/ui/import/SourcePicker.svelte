@@ -4,6 +4,7 @@
   import { IMPORT_EXPORT, importFailureText } from '../messages/import-export.ts'
   import type { Sources } from './sources.svelte.ts'
   import { pasteWithTicks } from './paste-with-ticks.ts'
+  import UnreadNote from './UnreadNote.svelte'
 
   /** `about`: a summary shown after the names of successfully read files. */
   let { sources, about = '' }: { sources: Sources; about?: string } = $props()
@@ -67,6 +68,7 @@
     {#if sources.refused.length > REFUSALS_SHOWN}<p>…</p>{/if}
   </div>
 {/if}
+<UnreadNote unread={sources.unread} />
 
 <style>
   textarea {

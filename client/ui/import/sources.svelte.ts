@@ -1,12 +1,13 @@
 /** The input of an import dialog: pasted text or files, read and parsed. */
-import { withoutDuplicates } from '../../import/file-names.ts'
 import { checkPasted, readFiles, readPasted, type ImportSource, type ImportTarget, type Refused } from '../../import/read-sources.ts'
+import type { Unread } from '../../import/types.ts'
 
 export class Sources {
   /** The pasted text. */
   text = $state.raw('')
-  /** The names of the chosen files. */
+  /** The names of the chosen files and folders. */
   files = $state.raw<readonly string[]>([])
+  unread = $state.raw<readonly Unread[]>([])
   readonly #target: ImportTarget
   #read = $state.raw<readonly (ImportSource | Refused)[]>([])
   /** Why the latest text was kept out of the field. What the field held before stays valid. */
@@ -31,7 +32,9 @@ export class Sources {
     this.#refusedPaste = null
     this.text = text
     this.files = []
-    this.#read = text.trim() === '' ? [] : readPasted(text, this.#target)
+    const unread: Unread[] = []
+    this.#read = text.trim() === '' ? [] : readPasted(text, this.#target, (one) => unread.push(one))
+    this.unread = unread
   }
 
   /** Reads what was chosen, dropped, or pasted outside the field. */
@@ -40,12 +43,14 @@ export class Sources {
       if (this.admit(what)) this.type(what)
       return
     }
-    const files = withoutDuplicates(what)
-    const names = files.map(({ name }) => name)
+    const names = [...new Set(what.map(({ name, webkitRelativePath }) => webkitRelativePath.split('/')[0] || name))]
+    const unread: Unread[] = []
     this.type('')
     this.files = names
-    const read = await readFiles(files, this.#target, navigator.languages)
+    const read = await readFiles(what, this.#target, navigator.languages, (one) => unread.push(one))
     // Ignore the result if the user has chosen another source in the meantime.
-    if (this.files === names) this.#read = read
+    if (this.files !== names) return
+    this.#read = read
+    this.unread = unread
   }
 }

@@ -1,5 +1,5 @@
 /** UI texts for import and export. */
-import type { ImportFailure } from '../../import/file-text.ts'
+import type { ArchiveFailure } from '../../import/archives.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
 import { TOTAL_LINES_MAX } from '../../text/size.ts'
 import { count, listNames, GENERAL } from './general.ts'
@@ -14,7 +14,7 @@ const FAILURES = textsOf('unread')
 export const EVERYTHING = textsOf('everything')
 
 /** Explains why an import failed. `nothing`: the source has no text that could become an item. */
-export function importFailureText(why: ImportFailure | 'nothing'): string {
+export function importFailureText(why: ArchiveFailure | 'nothing'): string {
   switch (why) {
     case 'nothing':
       return IMPORT_EXPORT.nothing
@@ -24,6 +24,7 @@ export function importFailureText(why: ImportFailure | 'nothing'): string {
     case 'too-many-lines':
       return FAILURES.tooManyLines(TOTAL_LINES_MAX)
     case 'too-large':
+    case 'damaged':
     case 'failed':
     case 'workbook':
     case 'unreadable':
