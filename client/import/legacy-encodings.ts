@@ -92,8 +92,8 @@ function likeliest(bytes: Uint8Array, candidates: readonly string[]): string {
 /** Matches a typical non-ASCII letter with its two neighbours. In Western languages, the neighbours are nearly always ASCII. */
 function typicalPattern(encoding: string): RegExp {
   if (WESTERN.includes(encoding)) return /^[\0-\x7f’][À-ÿ][\0-\x7f’]$/
-  // The exceptions are what other encodings look like in these pages: "VÏci", "Nßkup", "Einkõufe", "Franþais".
-  if (/^cp(?:85.|775)$/.test(encoding)) return /^(?!\p{L}\p{Lu}\p{Ll}|[^aeiouäöüAEIOU]ß|.õ[^eh-t]|.þ).[À-ž].$/su
+  // The exceptions are what other encodings look like in these pages: "Nßkup", "Einkõufe", "Franþais".
+  if (/^cp(?:85.|775)$/.test(encoding)) return /^(?![^aeiouäöüAEIOU]ß|.õ[^eh-t]|.þ).[À-ž].$/su
   // Japanese half-width characters are rare.
   return CYRILLIC.includes(encoding) ? /^.[А-яЁёЄєІіЇїЎўҐґ].$/su : /^.[^\uff61-\uff9f].$/su
 }
@@ -118,5 +118,5 @@ function isImplausible(before: string, character: string, after: string): boolea
   // A symbol inside a word, as in "K‰se", indicates the wrong encoding. Apostrophes are exempt.
   if (!LETTER.test(character)) return neighbours.length === 2 && character !== '’'
   if (SCRIPTS.some((script) => neighbours.some((one) => script.test(one) !== script.test(character)))) return true
-  return /\p{Lu}/u.test(character) && /\p{Ll}/u.test(before)
+  return /\p{Lu}/u.test(character) && (/\p{Ll}/u.test(before) || (LETTER.test(before) && /\p{Ll}/u.test(after)))
 }
