@@ -88,6 +88,32 @@ test('a write-ahead log that ends within a record, as after a crash, is not repo
   for (let length = 0; length < file.length; length += 3) expect(read(recordsIn, file.subarray(0, length)).outcomes).toBe('')
 })
 
+test.each([
+  ['write-ahead log', 7, /\.log$/],
+  ['write-ahead log', 70_000, /\.log$/],
+  ['manifest', 4_096, /^MANIFEST/],
+])('K31: a %s that ends in %i zeros, as after a power cut, is not reported as damaged', async (_, zeros, name) => {
+  const folder = releasedFolder()
+  changeFile(fileIn(folder, name), (bytes) => Buffer.concat([bytes, Buffer.alloc(zeros)]))
+  const records = await recordsOf(releasedFolder())
+  expect(await snapshotOf(folder)).toEqual({ records, damage: [] })
+  expect(await recordsOf(folder)).toEqual(records)
+})
+
+test.each([
+  ['from a sector to the end are an unfinished write', 4_096, undefined, 0],
+  ['from a block to the end are an unfinished write', 32_768, undefined, 0],
+  ['before further data are damage', 32_768, 65_536, 1],
+  ['within the last sector are damage', 70_000, undefined, 1],
+])("K31: in a write-ahead log's last record, zeros %s", async (_, from, to, damagedFiles) => {
+  const folder = newFolder()
+  await withStorage(folder, (storage) => storage.write([put('last', 'x'.repeat(70_000))]))
+  changeFile(fileIn(folder, /\.log$/), (bytes) => bytes.fill(0, from, to))
+  const { records, damage } = await snapshotOf(folder)
+  expect(damage).toHaveLength(damagedFiles)
+  expect([records, await recordsOf(folder)]).toEqual([{ version: '31' }, { version: '31' }])
+})
+
 test('K31: a destroyed write-ahead log record is reported, and later records are still read', async () => {
   const folder = newFolder()
   await withStorage(folder, async (storage) => {

@@ -3,16 +3,28 @@ import { corrected, matches, matchingLength } from './checksum.ts'
 import { ByteReader, type KeyVersion, type OnDamage } from './encoding.ts'
 
 const BLOCK_BYTES = 32 * 1024
+const SECTOR_BYTES = 512
 /** Checksum and length. The type follows, and is the first byte that the checksum covers. */
 const HEADER_BYTES = 6
 const [FULL, FIRST, MIDDLE, LAST] = [1, 2, 3, 4]
 
+/**
+ * Where the zeros may begin that some file systems leave at the end of a file, in place of a write that a power cut interrupted. LevelDB
+ * opens a write-ahead log with either kind, but refuses a MANIFEST in which they begin within a record.
+ */
+type TrailingZeros = 'nowhere' | 'after-record' | 'within-record'
+
 /** Returns the records that are intact or correctable. An incomplete last record is not damage: a crash or an active writer leaves one. */
-export function recordsIn(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
+export function recordsIn(file: Buffer, onDamage: OnDamage, zeros: TrailingZeros = 'nowhere'): readonly Buffer[] {
+  const zerosAt = zeros === 'nowhere' ? Infinity : file.findLastIndex((byte) => byte !== 0) + 1
   const records: Buffer[] = []
   let parts: Buffer[] | null = null
   for (let start = 0; start < file.length; start += BLOCK_BYTES) {
-    for (const fragment of fragmentsIn(file.subarray(start, start + BLOCK_BYTES), onDamage)) {
+    for (const fragment of fragmentsIn(file.subarray(start, start + BLOCK_BYTES), zerosAt - start, onDamage)) {
+      if (fragment === 'unwritten' || fragment === 'torn') {
+        if (zeros === 'after-record' && (fragment === 'torn' || parts !== null)) onDamage('lost')
+        return records
+      }
       const type = fragment?.[0]
       if (type === FULL || type === FIRST) parts = []
       if (fragment === null || parts === null) {
@@ -29,19 +41,28 @@ export function recordsIn(file: Buffer, onDamage: OnDamage): readonly Buffer[] {
   return records
 }
 
-/** Yields the record fragments in a block, each starting with its type byte. Yields null for a lost fragment. */
-function* fragmentsIn(block: Buffer, onDamage: OnDamage): Generator<Buffer | null> {
+/**
+ * Yields the record fragments in a block, each starting with its type byte. Yields null for a lost fragment. From `zerosAt` on, the file has
+ * only zeros: a fragment is `unwritten` if it begins there, and `torn` if its last sectors lie there.
+ */
+function* fragmentsIn(block: Buffer, zerosAt: number, onDamage: OnDamage): Generator<Buffer | null | 'unwritten' | 'torn'> {
+  const emptySectorAt = Math.ceil(zerosAt / SECTOR_BYTES) * SECTOR_BYTES
   for (let at = 0; at + HEADER_BYTES < block.length;) {
+    if (at >= zerosAt) return yield 'unwritten'
     const [stored, length] = [block.readUInt32LE(at), block.readUInt16LE(at + 4) + 1]
     const rest = block.subarray(at + HEADER_BYTES)
     let fragment: Buffer | null = rest.subarray(0, length)
-    if (length > rest.length || !matches(fragment, stored)) {
+    // Searching for a fragment's end at every header in a run of zeros would take seconds a block.
+    if (stored === 0 && length === 1 && rest[0] === 0) fragment = null
+    else if (length > rest.length || !matches(fragment, stored)) {
       const realLength = matchingLength(rest, () => stored)
       if (realLength !== null) fragment = rest.subarray(0, realLength)
       else if (length <= rest.length) fragment = corrected(fragment, stored)
       else if (at + HEADER_BYTES + length <= BLOCK_BYTES && isType(rest[0]!)) return
       else fragment = null
+      const isHeaderPlausible = length <= rest.length && (isType(rest[0]!) || emptySectorAt <= at + HEADER_BYTES)
       if (fragment !== null) onDamage('corrected')
+      else if (isHeaderPlausible && emptySectorAt < at + HEADER_BYTES + length) return yield 'torn'
     }
     yield fragment !== null && isType(fragment[0]!) ? fragment : null
     at += HEADER_BYTES + (fragment?.length ?? length)

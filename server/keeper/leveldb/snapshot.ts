@@ -101,7 +101,7 @@ export class DatabaseSnapshot {
     let lastSequence = manifest?.lastSequence ?? Infinity
     for (const file of index.logs.filter((log) => numberOf(log) >= (manifest?.firstLog ?? 0))) {
       const onDamage = this.#onDamageIn(file)
-      const records = recordsIn(await readFile(join(folder, file)), onDamage)
+      const records = recordsIn(await readFile(join(folder, file)), onDamage, file === index.logs.at(-1) ? 'within-record' : 'nowhere')
       const versions = records.flatMap((record) => orLost(() => versionsInBatch(record), onDamage))
       // An archive was unpacked over a later state of the folder. LevelDB would apply that state's last writes to the earlier one.
       if (!this.hasLoss && (versions[0]?.sequence ?? 0) > lastSequence + 1) {
@@ -120,7 +120,7 @@ export class DatabaseSnapshot {
       return null
     }
     const onDamage = this.#onDamageIn(manifestName)
-    const manifest = parsed(() => manifestOf(recordsIn(bytes, onDamage)))
+    const manifest = parsed(() => manifestOf(recordsIn(bytes, onDamage, 'after-record')))
     // A manifest names its log in the second record, so a truncated manifest may name none.
     if (manifest === null || (manifest.firstLog === 0 && tables.length > 0)) onDamage('lost')
     if (manifest === null || this.hasLoss) return null
