@@ -1,11 +1,12 @@
 /** Backups of a keeper's folder: one file with all records (docs/formats.md). */
 import { createHash, randomBytes } from 'node:crypto'
-import { createReadStream } from 'node:fs'
-import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { createReadStream, rmSync } from 'node:fs'
+import { open, realpath, rename, stat, writeFile, type FileHandle } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
 import { replaceDatabase, syncFolder } from './folder-files.ts'
+import { asFolderOwner, giveBackupToOwner } from './folder-owner.ts'
 import { readFolder } from './inventory.ts'
 import { RecordDigest } from './leveldb/database.ts'
 import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
@@ -25,27 +26,33 @@ export function writeBackup(folder: string, file: string): Promise<readonly stri
   return readFolder(folder, async (snapshot) => {
     await checkTarget(folder, file)
     const draft = `${file}.${randomBytes(4).toString('hex')}.partial`
-    const handle = await open(draft, 'wx', 0o600)
+    const removeDraft = (): void => rmSync(draft, { force: true })
+    let handle: FileHandle | undefined
+    process.once('exit', removeDraft)
     try {
+      handle = await open(draft, 'wx', 0o600)
+      await giveBackupToOwner(folder, handle, file)
       const written = new RecordDigest()
       await writeFile(handle, encode(snapshot.records(), written))
       await handle.sync()
       await handle.close()
       if (snapshot.hasLoss) throw new Error(`it is damaged (${snapshot.damage.join('; ')}). \`flotilla repair\` saves what can be read`)
-      if (!(await written.matches(await readBackup(draft)))) throw new Error('the disk returns other records than were written')
+      if (!(await readBackup(draft, (records) => written.matches(records))))
+        throw new Error('the disk returns other records than were written')
       await rename(draft, file)
       await syncFolder(dirname(file))
       return snapshot.damage
     } finally {
-      await handle.close()
-      await rm(draft, { force: true })
+      process.off('exit', removeDraft)
+      await handle?.close()
+      if (handle !== undefined) removeDraft()
     }
   })
 }
 
 /** Returns the folder to which the previous files were moved, or null if there were none. A bad backup changes nothing. */
-export async function restoreBackup(folder: string, file: string): Promise<string | null> {
-  return replaceDatabase(folder, await readBackup(file), 'before-restore')
+export function restoreBackup(folder: string, file: string): Promise<string | null> {
+  return readBackup(file, (records) => asFolderOwner(folder, (path) => replaceDatabase(path, records, 'before-restore')))
 }
 
 async function checkTarget(folder: string, file: string): Promise<void> {
@@ -70,8 +77,8 @@ async function* encode(records: AsyncIterable<StoredRecord>, digest: RecordDiges
   yield chunk + trailerOf(hash.update(chunk).digest('hex'))
 }
 
-/** Verifies the whole file before it returns any record. */
-async function readBackup(file: string): Promise<AsyncIterable<StoredRecord>> {
+/** Verifies the whole file and opens it before it calls `use`, which may therefore switch to a user who cannot read it. */
+async function readBackup<T>(file: string, use: (records: AsyncIterable<StoredRecord>) => Promise<T>): Promise<T> {
   const stats = await stat(file).catch((error: unknown) => Promise.reject(isMissing(error) ? new Error(`${file} does not exist`) : error))
   if (!stats.isFile()) throw new Error(`${file} is not a file`)
   const header = await textAt(file, 0, HEADER.length)
@@ -85,12 +92,13 @@ async function readBackup(file: string): Promise<AsyncIterable<StoredRecord>> {
   const hash = createHash('sha256')
   for await (const chunk of createReadStream(file, { end: end - 1 })) hash.update(chunk as Buffer)
   if (trailer !== trailerOf(hash.digest('hex'))) throw new Error(`${file} is damaged: its checksum does not match`)
-  return decode(file, end, trailer)
+  const handle = await open(file)
+  return use(decode(file, handle, end, trailer)).finally(() => handle.close())
 }
 
-async function* decode(file: string, end: number, trailer: string): AsyncGenerator<StoredRecord> {
+async function* decode(file: string, handle: FileHandle, end: number, trailer: string): AsyncGenerator<StoredRecord> {
   const hash = createHash('sha256')
-  const input = createReadStream(file, { end: end - 1 })
+  const input = handle.createReadStream({ end: end - 1 })
   try {
     for await (const line of createInterface({ input })) {
       hash.update(`${line}\n`)

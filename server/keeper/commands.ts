@@ -1,5 +1,5 @@
 /** The operator's commands for a folder of kept lists or rooms: `lists`, `delete`, `backup`, `restore` and `repair`. */
-import { existsSync } from 'node:fs'
+import { constants } from 'node:os'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isLink, readLink } from '../../shared/wire/share-link-parser.ts'
 import { logNothing, reasonOf } from '../log.ts'
@@ -7,7 +7,8 @@ import { Problems } from '../problems.ts'
 import { readSettings } from '../settings.ts'
 import { restoreBackup, writeBackup } from './backup.ts'
 import { requestDeletion } from './delete-requests.ts'
-import { inspectFolder, returnToOwner } from './folder-files.ts'
+import { inspectFolder } from './folder-files.ts'
+import { asFolderOwner } from './folder-owner.ts'
 import { inventoryOf, type InventoryEntry } from './inventory.ts'
 import { Keeper, KEEPER_LIMITS } from './keeper.ts'
 import { FolderInUse, isInUse } from './leveldb/database.ts'
@@ -45,16 +46,18 @@ async function showLists(folder: string): Promise<void> {
 
 async function deleteList(folder: string, idOrLink: string): Promise<void> {
   const read = readLink(idOrLink, { host: '' })
-  const find = async (): Promise<string | undefined> =>
-    (await inventoryOf(folder)).lists.find(({ id }) => id === idOrLink || (isLink(read) && id === keysOf(read.link.secret).room))?.id
-  const id = await find()
+  const { lists } = await inventoryOf(folder)
+  const id = lists.find((list) => list.id === idOrLink || (isLink(read) && list.id === keysOf(read.link.secret).room))?.id
   if (id === undefined) throw new Error('it has no list with this id or link. `flotilla lists` shows the ids')
-  if (await isInUse(folder)) {
-    const isTaken = await requestDeletion(folder, id, REQUEST_TIMEOUT_MS)
-    if (!isTaken) throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
-    if ((await find()) !== undefined) throw new Error('the server could not delete it. Its log says why')
-  } else await deleteOffline(folder, id)
+  await asFolderOwner(folder, async (path) => ((await isInUse(path)) ? deleteOnline(path, id) : deleteOffline(path, id)))
+  // Read as the caller: a server that runs as root writes files which the folder's owner cannot read.
+  if ((await inventoryOf(folder)).lists.some((list) => list.id === id)) throw new Error('the server could not delete it. Its log says why')
   print(`Deleted the list ${id} from ${folder}. Browsers and backups keep their copies.`)
+}
+
+async function deleteOnline(folder: string, id: string): Promise<void> {
+  const isTaken = await requestDeletion(folder, id, REQUEST_TIMEOUT_MS)
+  if (!isTaken) throw new Error('a process that takes no requests is using it, such as an app or `flotilla keep`. Stop that first')
 }
 
 async function deleteOffline(folder: string, id: string): Promise<void> {
@@ -71,6 +74,8 @@ async function deleteOffline(folder: string, id: string): Promise<void> {
 }
 
 async function backUp(folder: string, file: string): Promise<void> {
+  // By default a signal skips the `exit` listener that removes the partial file.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => process.exit(128 + constants.signals[signal]))
   const { lists } = await inventoryOf(folder)
   for (const damage of await writeBackup(folder, file)) warn(`${damage}. The backup has the corrected records.`)
   for (const { id } of lists.filter(({ isDamaged }) => isDamaged)) warn(`The list ${id} is damaged, and is so in the backup.`)
@@ -87,7 +92,7 @@ async function restore(folder: string, file: string): Promise<void> {
 
 async function repair(folder: string): Promise<void> {
   if ((await inspectFolder(folder)).database === 'none') throw new Error('nothing was ever kept there. --keep can name another folder')
-  print(`${(await repairFolder(folder, 'all')) ?? `The files in ${folder} are not damaged`}.`)
+  print(`${(await asFolderOwner(folder, (path) => repairFolder(path, 'all'))) ?? `The files in ${folder} are not damaged`}.`)
 }
 
 const countOf = ({ length }: readonly InventoryEntry[]): string => (length === 1 ? '1 list' : `${length} lists`)
@@ -102,15 +107,12 @@ async function main([name = '', argument = '']: readonly string[]): Promise<numb
     warn(command === undefined ? `Unexpected: ${name}` : 'KEEP is off. --keep can name the folder.')
     return 2
   }
-  const isNew = !existsSync(folder)
   try {
     await command.run(folder, argument)
     return 0
   } catch (error) {
     warn(`${command.failure} ${folder}: ${reasonOf(error)}.${error instanceof FolderInUse ? ' Stop it first. Nothing was changed.' : ''}`)
     return 1
-  } finally {
-    if (name !== 'lists' && name !== 'backup') await returnToOwner(folder, isNew).catch(() => {})
   }
 }
 

@@ -1,6 +1,6 @@
 /** Manages the files in a keeper's folder: tells the database's files from foreign ones, sets permissions, and replaces the database. */
-import { chmod, lchown, mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
+import { chmod, mkdir, mkdtemp, open, readdir, realpath, rename, rm } from 'node:fs/promises'
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { createDatabase, FolderInUse, isInUse } from './leveldb/database.ts'
 import { isMissing, type StoredRecord } from './leveldb/snapshot.ts'
 
@@ -96,7 +96,9 @@ export async function replaceDatabase(
 async function setAside(folder: string, reason: string): Promise<string> {
   const time = new Date().toISOString().replaceAll(/[-:]|\..*/g, '')
   const inside = await mkdtemp(join(folder, `${reason}-${time}-`))
-  const beside = `${await realpath(folder)}.${basename(inside)}`
+  const sibling = `${await realpath(folder)}.${basename(inside)}`
+  // A relative path stays relative, because the process may have no access to the working directory's ancestors.
+  const beside = isAbsolute(folder) ? sibling : relative('.', sibling)
   // Stay inside the folder if the rename fails: it may be a mount point, or its parent may be read-only.
   const aside = await rename(inside, beside).then(
     () => beside,
@@ -113,7 +115,7 @@ async function setAside(folder: string, reason: string): Promise<string> {
   for (const name of await readdir(folder))
     if (LEVELDB_NAMES.test(name) && name !== 'LOCK') await rename(join(folder, name), join(aside, name))
   await syncFolder(aside)
-  return aside
+  return resolve(aside)
 }
 
 /** The folders with damaged files that repairs have set aside, and that the operator has not removed yet. */
@@ -122,17 +124,6 @@ export async function damagedCopiesOf(folder: string): Promise<readonly string[]
   const within = async (parent: string, prefix: string): Promise<readonly string[]> =>
     (await readdir(parent).catch(() => [])).filter((name) => name.startsWith(prefix)).map((name) => join(parent, name))
   return [...(await within(dirname(real), `${basename(real)}.damaged-`)), ...(await within(real, 'damaged-'))]
-}
-
-/**
- * After a command that root ran: gives the database to the folder's owner, so that a server under that user can open it. A folder that the
- * command has created goes to the owner of its parent.
- */
-export async function returnToOwner(folder: string, isNew: boolean): Promise<void> {
-  if (process.getuid?.() !== 0) return
-  const { own } = await inspectFolder(folder)
-  const { uid, gid } = await stat(isNew ? dirname(folder) : folder)
-  await Promise.allSettled([...(isNew ? [folder] : []), ...own.map((name) => join(folder, name))].map((path) => lchown(path, uid, gid)))
 }
 
 /** Makes renames in a folder durable. Windows has no such call. */
