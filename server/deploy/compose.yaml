@@ -1,4 +1,5 @@
-# See docs/running.md. DOMAIN stands in the file .env beside this one.
+# See docs/running.md. DOMAIN and COMPOSE_PROJECT_NAME are in the file .env beside this one.
+# Do not add a `name` here: existing installations would start with new, empty volumes.
 services:
   flotilla:
     build:
@@ -7,9 +8,15 @@ services:
       args:
         NODE_MAJOR: ${NODE_MAJOR:-24}
     restart: unless-stopped
+    # By default, Docker never rotates a log.
+    logging: &logging
+      driver: json-file
+      options:
+        max-size: 10m
+        max-file: '3'
     environment:
       PUBLIC_URL: https://${DOMAIN:?the name that leads to this computer}/
-      TRUST_PROXY: '1'
+      TRUST_PROXY: ${TRUST_PROXY:-1}
     ports:
       # Browsers ask here for their own address.
       - 3000:3000/udp
@@ -18,6 +25,7 @@ services:
   caddy:
     image: caddy:2
     restart: unless-stopped
+    logging: *logging
     environment:
       DOMAIN: ${DOMAIN}
     ports:

@@ -25,3 +25,22 @@ test('the docs never run the package through an npx that could fetch its name fr
   // Without the dashes, npx would take options such as --port for its own.
   expect(pages.filter((page) => /npx (?:--no )?flotilla/.test(readFileSync(join(ROOT, page), 'utf8')))).toEqual([])
 })
+
+test('backups and their partial files stay out of Git and the build context, in any folder', () => {
+  const patterns = ['*.backup', '*.partial']
+  expect(read('../../.gitignore').split('\n')).toEqual(expect.arrayContaining(patterns))
+  // Unlike Git, Docker matches a bare pattern only at the top.
+  expect(read('../../.dockerignore').split('\n')).toEqual(expect.arrayContaining(patterns.map((pattern) => `**/${pattern}`)))
+  expect(read('../../docs/running.md')).not.toMatch(/--volume "?(?:\$PWD|\.)/)
+})
+
+test('compose.yaml limits the log of each service', () => {
+  const compose = read('compose.yaml')
+  expect(compose.match(/^ {4}logging:/gm)?.length).toBe(compose.match(/^ {4}restart:/gm)!.length)
+  expect(compose).toContain('max-size:')
+})
+
+test('the compose project is named in new .env files only, because a name in compose.yaml would orphan existing volumes', () => {
+  expect(read('compose.yaml')).not.toMatch(/^name:/m)
+  expect(read('../../docs/running.md')).toMatch(/COMPOSE_PROJECT_NAME=.* \.env/)
+})

@@ -75,3 +75,27 @@ for (const [name, startProxy, folder] of [
     },
   )
 }
+
+for (const [name, startProxy, trustProxy] of [
+  ['nginx', startNginx, 1],
+  ['caddy', startCaddy, 2],
+] as const) {
+  test.runIf(findProgram(name) !== null).each([
+    ['gives each visitor of the CDN a rate limit of their own', '127.0.0.1/32', 'connected'],
+    ['ignores X-Forwarded-For from outside the CDN', '203.0.113.0/24', 'too-fast'],
+  ])(`${name} behind a CDN %s`, async (_, cdn, secondVisitor) => {
+    const url = new URL(`http://127.0.0.1:${await freePort()}/`)
+    const { port } = await start({ connects: { perSecond: 0.001, burst: 1 } }, { trustProxy, host: '127.0.0.1' })
+    ended.push(await startProxy({ url, port, cdn }))
+    const visit = (forwarded: string): Promise<string> => {
+      const socket = io(url.origin, { transports: ['websocket'], extraHeaders: { 'x-forwarded-for': forwarded }, forceNew: true })
+      ended.push(() => socket.disconnect())
+      return new Promise((resolve) =>
+        socket.on('connect', () => resolve('connected')).on('connect_error', ({ message }) => resolve(message)),
+      )
+    }
+    expect(await visit('192.0.2.1')).toBe('connected')
+    expect(await visit('192.0.2.2')).toBe(secondVisitor)
+    expect(await visit('192.0.2.3, 192.0.2.1')).toBe('too-fast')
+  })
+}

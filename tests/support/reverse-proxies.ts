@@ -15,15 +15,17 @@ interface ProxyOptions {
   readonly port: number
   /** A command prefix for the proxy, for example one that enters a network namespace. */
   readonly within?: readonly string[]
+  /** The address range of a CDN in front of the proxy. */
+  readonly cdn?: string
 }
 
 /** Starts a reverse proxy, and returns a function that stops it. */
 export type StartProxy = (front: ProxyOptions) => Promise<() => Promise<void>>
 
-export const startNginx: StartProxy = async ({ url, port, within }) => {
+export const startNginx: StartProxy = async ({ url, port, within, cdn }) => {
   const home = newHome()
-  const [, block] = /```nginx\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs/running.md'), 'utf8'))!
-  const location = block!.replace('location /lists/', `location ${url.pathname}`).replace('127.0.0.1:3000', `127.0.0.1:${port}`)
+  const block = documented('location').replace('\n', `\n${cdn === undefined ? '' : documented('set_real_ip_from', cdn)}`)
+  const location = block.replace('location /lists/', `location ${url.pathname}`).replace('127.0.0.1:3000', `127.0.0.1:${port}`)
   const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${home}/${name};`).join('\n')
   let listen = `listen ${url.port};`
   if (url.protocol === 'https:') {
@@ -40,9 +42,11 @@ export const startNginx: StartProxy = async ({ url, port, within }) => {
 }
 
 /** For https, Caddy issues the certificate from its own local certificate authority. */
-export const startCaddy: StartProxy = async ({ url, port, within }) => {
+export const startCaddy: StartProxy = async ({ url, port, within, cdn }) => {
   const home = newHome()
-  const site = readFileSync(join(ROOT, 'server/deploy/Caddyfile'), 'utf8').replace('flotilla:3000', `127.0.0.1:${port}`)
+  const site = readFileSync(join(ROOT, 'server/deploy/Caddyfile'), 'utf8')
+    .replace(/reverse_proxy .*/, (line) => (cdn === undefined ? line : documented('reverse_proxy', cdn)))
+    .replace('flotilla:3000', `127.0.0.1:${port}`)
   const file = join(home, 'Caddyfile')
   writeFileSync(file, `{\nadmin off\nlocal_certs\n}\n${site}`)
   const isHttps = url.protocol === 'https:'
@@ -59,6 +63,12 @@ export const startCaddy: StartProxy = async ({ url, port, within }) => {
     home,
     isHttps ? /certificate obtained successfully/ : /serving initial configuration/,
   )
+}
+
+/** The code block of docs/running.md that begins with this directive. */
+function documented(directive: string, cdn = ''): string {
+  const [, block] = new RegExp(`\`{3}\\w+\\n(${directive} [^\`]*)`).exec(readFileSync(join(ROOT, 'docs/running.md'), 'utf8'))!
+  return block!.replace('203.0.113.0/24', cdn)
 }
 
 function newHome(): string {
