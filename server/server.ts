@@ -95,7 +95,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const here = (): string => localUrl({ host, port })
   const addresses = (): readonly string[] => publicUrls({ host, publicUrl, port, httpsPort })
   const folder = options.publicUrl === undefined ? '/' : new URL(options.publicUrl).pathname
-  const health = new Health({ socketServer, service, problems, failures })
+  const health = new Health({ socketServer, bridge, service, problems, failures })
   serveHttp(http, socketServer, health, { ...options, publicUrl, folder, httpsPort, here, addresses })
   port = await listen(http, options).catch(async (error: unknown) => {
     await Promise.all([https?.close(), stun?.close(), service?.close()])

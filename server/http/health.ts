@@ -7,6 +7,7 @@ import type { SocketServer } from '../signaling/socket-server.ts'
 
 interface HealthOptions extends Pick<MetricSources, 'service' | 'problems' | 'failures'> {
   readonly socketServer: SocketServer
+  readonly bridge: { readonly isCutOff: boolean } | null
 }
 
 export class Health {
@@ -24,8 +25,8 @@ export class Health {
 
   /**
    * Serves the monitoring endpoints, and returns false for any other path. Problems affect the HTTP status only with `?strict`: a restart
-   * fixes none of them, and a failing probe would take signaling away from every list. The exception is a refusal by Redis, which fails
-   * readiness, because this server's tabs would not meet those of the others.
+   * fixes none of them, and a failing probe would take signaling away from every list. Readiness also fails while Redis does not pass this
+   * server's messages, because its tabs would not meet those of the others.
    */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request)
@@ -34,7 +35,7 @@ export class Health {
       const problems = this.#options.problems.current
       const ok = Object.keys(problems).length === 0
       const passes = ok || !/[?&]strict(?:[=&]|$)/.test(request.url ?? '')
-      const ready = passes && !this.isShuttingDown && !('redis-refused' in problems)
+      const ready = passes && !this.isShuttingDown && this.#options.bridge?.isCutOff !== true
       if (path === '/healthz') sendJson(response, { ok, problems, ...this.#state() }, passes ? 200 : 503)
       else sendJson(response, ok ? { ready } : { ready, problems }, ready ? 200 : 503)
     } else return false

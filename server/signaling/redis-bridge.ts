@@ -93,6 +93,11 @@ export class RedisBridge {
     return this.#connection.commands
   }
 
+  /** True while Redis is up, but this server's tabs cannot meet those of the others. */
+  get isCutOff(): boolean {
+    return this.#connection.isCutOff
+  }
+
   /** Starts the bridge. Call it once, before any tab joins. */
   begin(socketServer: LocalServer, keeper: ListKeeper | null): void {
     this.#socketServer = socketServer

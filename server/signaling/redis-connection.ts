@@ -1,6 +1,7 @@
 /**
  * A server's connections to Redis: one for commands, and one subscribed to the installation's channel. An outage is tolerated, but a
- * refusal is permanent until the operator acts, so it is reported as a problem. Only this file uses ioredis.
+ * refusal is permanent until the operator acts, so it is reported as a problem. A probe each second finds dead connections, and
+ * tells whether a refusal still holds. Only this file uses ioredis.
  */
 import { EventEmitter, once } from 'node:events'
 import { isIP } from 'node:net'
@@ -16,15 +17,13 @@ export interface RedisSettings {
   readonly usesLegacyChannel: boolean
 }
 
-const CONNECTION = { lazyConnect: true, connectTimeout: 5_000 } as const
-const COMMANDS = {
-  ...CONNECTION,
+const CONNECTION = {
+  lazyConnect: true,
+  connectTimeout: 5_000,
   // Nothing is queued while Redis is unreachable. Other servers detect the gap from the heartbeat and request the full state.
   enableOfflineQueue: false,
   commandTimeout: 2_000,
   socketTimeout: 2_000,
-  // After a failover, the address leads to the new primary.
-  reconnectOnError: ({ message }: Error) => message.startsWith('READONLY'),
 } as const
 
 /** 0.3.0 sent its messages as `serverSideEmit` of socket.io's Redis adapter, on a channel that all socket.io apps and databases share. */
@@ -37,8 +36,13 @@ const TRANSIENT = /^(?:NOSCRIPT|LOADING|BUSY|MASTERDOWN)\b/
 const CLUSTER_MODE = /^(?:CROSSSLOT|MOVED|CLUSTERDOWN)\b|in cluster mode/
 const PROBE_KEYS = ['flotilla-probe-1', 'flotilla-probe-2'] as const
 const PROBE_SCRIPT = `redis.call('set', KEYS[1], '', 'PX', 1000) return redis.call('del', KEYS[1], KEYS[2])`
+const PROBE_LOST = new Error('a published message did not reach the subscriber')
 const PROBE_TIMEOUT_MS = 2_000
 const PROBE_EVERY_MS = 1_000
+/** This many lost probes in a row count as a refusal. They outlast the five seconds by which the subscriber may reconnect later. */
+const LOST_PROBES_MAX = 3
+/** Reconnecting loses messages, so it must be rare if the address keeps leading to the same Redis. */
+const RECONNECT_EVERY_MS = 10_000
 
 /** Passes every rejected command to `onRejected`, because callers fall back silently and ioredis does not await its own resubscription. */
 class Client extends Redis {
@@ -60,15 +64,22 @@ export class RedisConnection {
   readonly #problems: Problems
   /** Emits the id of each probe that comes back. */
   readonly #probes = new EventEmitter()
-  /** The kinds of refusal that were logged since the last successful probe. */
+  /** The kinds of refusal that were logged since the problem began. */
   readonly #refusals = new Set<string>()
   #listener: (message: object) => void = () => {}
+  /** The clients whose latest attempt to connect was refused. */
+  readonly #lockedOut = new Set<Client>()
+  /** How many probes in a row Redis has accepted and not delivered. */
+  #lostProbes = 0
+  #hasProbePassed = false
+  #isCutOff = false
+  #reconnectedAt = -Infinity
   #probeTimer: NodeJS.Timeout | undefined
   #isEnded = false
 
   private constructor(settings: RedisSettings, log: Logger, problems: Problems) {
     const tls = tlsOptions(settings)
-    this.#commands = new Client(settings.url, { ...COMMANDS, ...tls })
+    this.#commands = new Client(settings.url, { ...CONNECTION, ...tls })
     this.#subscriber = new Client(settings.url, { ...CONNECTION, ...tls })
     // Redis scopes keys by database, but not channels.
     const { db = 0, keyPrefix = '' } = this.#commands.options
@@ -91,6 +102,11 @@ export class RedisConnection {
   /** The connection for keys and scripts. Its commands reject at once during an outage. */
   get commands(): Redis {
     return this.#commands
+  }
+
+  /** True while Redis answers, but does not pass this server's messages. False during an outage, and if only keys or scripts are refused. */
+  get isCutOff(): boolean {
+    return this.#isCutOff
   }
 
   /** Sets the listener for all messages of the installation, including this server's own. */
@@ -127,55 +143,75 @@ export class RedisConnection {
       await client.connect().catch((error: unknown) => errors.push(error))
       if (errors.length > 0) return errors[0]
     }
-    for (const client of clients) {
-      client.removeAllListeners('error')
-      client.on('error', (error) => (isRefusal(error) ? this.#refused('connect', error) : this.#log('redis', { why: describe(error) })))
-      client.onRejected = (command, error) => !HANDSHAKE_COMMANDS.has(command) && isRefusal(error) && this.#refused(command, error)
-    }
+    for (const client of clients) this.#watch(client)
     return (await this.#probe()).find((error) => CLUSTER_MODE.test(describe(error))) ?? null
   }
 
-  /** Subscribes, and tries each kind of command that the server needs. Resolves to the errors. */
+  #watch(client: Client): void {
+    let isAttemptRefused = false
+    client.removeAllListeners('error')
+    client.on('error', (error) => {
+      if (!isRefusal(error)) return this.#log('redis', { why: describe(error) })
+      isAttemptRefused = true
+      this.#lockedOut.add(client)
+      this.#refused('connect', error)
+    })
+    client.on('connecting', () => (isAttemptRefused = false))
+    client.on('close', () => isAttemptRefused || this.#lockedOut.delete(client))
+    client.on('ready', () => this.#lockedOut.delete(client))
+    client.onRejected = (command, error) => !HANDSHAKE_COMMANDS.has(command) && isRefusal(error) && this.#refused(command, error)
+  }
+
+  /**
+   * Sends a message to this server itself. At startup and after any failure, it also tries each other kind of command that the server needs.
+   * Schedules the next probe, and resolves to the errors.
+   */
   async #probe(): Promise<readonly unknown[]> {
-    const results = await Promise.allSettled([
-      this.#hearOwnMessage(),
-      this.#commands.mget(...PROBE_KEYS),
-      this.#commands.eval(PROBE_SCRIPT, PROBE_KEYS.length, ...PROBE_KEYS),
-    ])
-    const errors = results.flatMap((result): unknown[] => (result.status === 'rejected' ? [result.reason] : []))
-    if (errors.length > 0) this.#scheduleProbe()
-    else {
+    const isFull = !this.#hasProbePassed || this.#refusals.size > 0
+    const channels = [this.#channel, ...(this.#usesLegacyChannel ? [LEGACY.channel] : [])]
+    // On a dead connection, SUBSCRIBE runs into the socket timeout, and ioredis reconnects.
+    const channelErrors = isFull ? await errorsOf(this.#subscriber.subscribe(...channels)) : []
+    if (!channelErrors.some(isRefusal)) channelErrors.push(...(await errorsOf(this.#hearOwnMessage())))
+    const keyErrors = isFull
+      ? await errorsOf(this.#commands.mget(...PROBE_KEYS), this.#commands.eval(PROBE_SCRIPT, PROBE_KEYS.length, ...PROBE_KEYS))
+      : []
+    const errors = [...channelErrors, ...keyErrors]
+    if (this.#isEnded) return errors
+
+    this.#hasProbePassed = errors.length === 0
+    this.#lostProbes = errors.includes(PROBE_LOST) ? this.#lostProbes + 1 : 0
+    if (this.#lostProbes >= LOST_PROBES_MAX) this.#refused('publish', PROBE_LOST)
+    this.#isCutOff = this.#lockedOut.size > 0 || this.#lostProbes >= LOST_PROBES_MAX || channelErrors.some(isRefusal)
+    if (isFull && !this.#isCutOff && !keyErrors.some(isRefusal)) {
       this.#refusals.clear()
       this.#problems.resolve('redis-refused')
     }
+    // Both connections answer, so they lead to different Redis servers.
+    const isSplit = isFull && channelErrors[0] === PROBE_LOST
+    if (isSplit || keyErrors.some((error) => describe(error).includes('READONLY'))) this.#reconnect()
+    this.#probeTimer = setTimeout(() => void this.#probe(), PROBE_EVERY_MS)
     return errors
   }
 
   async #hearOwnMessage(): Promise<void> {
-    await this.#subscriber.subscribe(this.#channel, ...(this.#usesLegacyChannel ? [LEGACY.channel] : []))
     const probe = crypto.randomUUID()
     const heard = once(this.#probes, probe, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
       () => true,
       () => false,
     )
     await this.#commands.publish(this.#channel, JSON.stringify({ probe }))
-    if (await heard) return
-    const error = new Error('a published message did not reach the subscriber')
-    this.#refused('publish', error)
-    throw error
+    if (!(await heard)) throw PROBE_LOST
   }
 
-  #scheduleProbe(): void {
-    if (this.#isEnded || this.#probeTimer !== undefined) return
-    this.#probeTimer = setTimeout(() => {
-      this.#probeTimer = undefined
-      void this.#probe()
-    }, PROBE_EVERY_MS)
+  /** After a failover, the address leads to the new primary. */
+  #reconnect(): void {
+    if (performance.now() - this.#reconnectedAt < RECONNECT_EVERY_MS) return
+    this.#reconnectedAt = performance.now()
+    for (const client of [this.#commands, this.#subscriber]) client.disconnect(true)
   }
 
   #refused(command: string, error: Error): void {
     if (this.#isEnded) return
-    this.#scheduleProbe()
     const kind = `${command} ${error.message.split(' ')[0]}`
     if (this.#refusals.has(kind)) return
     const why = `${command.toUpperCase()}: ${describe(error)}`
@@ -190,6 +226,10 @@ export class RedisConnection {
     if ('probe' in message) this.#probes.emit(String(message.probe))
     else this.#listener(message)
   }
+}
+
+async function errorsOf(...commands: readonly Promise<unknown>[]): Promise<unknown[]> {
+  return (await Promise.allSettled(commands)).flatMap((result): unknown[] => (result.status === 'rejected' ? [result.reason] : []))
 }
 
 /** ioredis sends no server name (SNI), which hosted services need to route the connection. */

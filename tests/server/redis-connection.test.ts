@@ -1,36 +1,18 @@
 /** N14: how a server separates installations on one Redis, and reports a Redis that refuses it. Each test has its own Redis. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createServer as createTlsServer } from 'node:tls'
 import { createAdapter } from '@socket.io/redis-adapter'
-import { Redis } from 'ioredis'
 import { Server } from 'socket.io'
 import { describe, expect, test } from 'vitest'
 import { ownCertificate } from '../../server/http/certificate.ts'
 import { freePort } from '../support/free-port.ts'
 import { hasRedis, startRedis } from '../support/redis.ts'
-import { ended, joined, ROOM, said, start, using } from './fixture.ts'
-
-async function ownRedis(...options: readonly string[]) {
-  const redis = await startRedis(undefined, options)
-  ended.push(() => redis.stop())
-  const client = () => {
-    const one = new Redis(redis.url)
-    ended.push(() => one.disconnect())
-    return one
-  }
-  return { ...redis, client }
-}
-
-function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'flotilla-redis-'))
-  ended.push(() => rmSync(folder, { recursive: true }))
-  return folder
-}
+import { ended, joined, ROOM, start, using } from './fixture.ts'
+import { meet, ownRedis, statusOf, temporaryFolder } from './redis-fixture.ts'
 
 /** Another socket.io server with the Redis adapter's default channels, which 0.3.0 used too. */
 async function socketIoApp(redis: Awaited<ReturnType<typeof ownRedis>>): Promise<Server> {
@@ -39,16 +21,6 @@ async function socketIoApp(redis: Awaited<ReturnType<typeof ownRedis>>): Promise
   await subscriber.ping()
   return app
 }
-
-/** Resolves once a tab on `one` has seen a new tab on `two` join its room. */
-async function meet(one: { port: number }, two: { port: number }, room = ROOM) {
-  const a = using(await joined(one.port, 'a', room))
-  using(await joined(two.port, 'b', room))
-  await a.until(said('joined'))
-  return a
-}
-
-const statusOf = async ({ port }: { port: number }, path: string) => (await fetch(`http://localhost:${port}${path}`)).status
 
 describe.runIf(hasRedis)('installations that share a Redis', () => {
   test.each(['/1', '/0?keyPrefix=shop:'])('N14: a server at %s shares no room with servers on database 0', async (path) => {
@@ -91,28 +63,43 @@ describe.runIf(hasRedis)('installations that share a Redis', () => {
 
 describe.runIf(hasRedis)('a Redis that refuses commands', () => {
   test.each([
-    ['channels', ['resetchannels'], ['SUBSCRIBE', 'PUBLISH']],
-    ['publishing', ['-publish'], ['PUBLISH']],
-    ['scripts', ['-eval'], ['EVAL']],
-  ])('N14: a user without %s is logged once and fails readiness until the permission is granted', async (_, rules, commands) => {
+    ['channels', 503, ['resetchannels'], ['SUBSCRIBE', 'PUBLISH']],
+    ['publishing', 503, ['-publish'], ['PUBLISH']],
+    ['scripts', 200, ['-eval'], ['EVAL']],
+  ])(
+    'N14: a user without %s is logged once, with status %i at /readyz, until the permission is granted',
+    async (_, status, rules, commands) => {
+      const redis = await ownRedis()
+      const admin = redis.client()
+      await admin.call('acl', 'setuser', 'fleet', 'on', '>secret', '~*', '&*', '+@all', ...rules)
+      const refusals: unknown[] = []
+      const server = await start(
+        {},
+        {
+          redis: redis.url.replace('//', '//fleet:secret@'),
+          log: (event, fields) => void (event === 'redis-refused' && refusals.push(fields!['why'])),
+        },
+      )
+      expect([await statusOf(server, '/readyz'), await statusOf(server, '/healthz')]).toEqual([status, 200])
+      const denied = async () => Number(/errorstat_NOPERM:count=(\d+)/.exec(await admin.info('errorstats'))![1])
+      await expect.poll(denied).toBeGreaterThan(commands.length)
+      expect(refusals).toEqual(commands.map((command) => expect.stringContaining(`${command}: NOPERM`)))
+      await admin.call('acl', 'setuser', 'fleet', '&*', '+@all')
+      await expect.poll(() => statusOf(server, '/readyz?strict')).toBe(200)
+      await meet(server, await start({}, { redis: redis.url }))
+    },
+  )
+
+  test.each([
+    ['no prefix', '', /~flotilla-\S+ &[^\s`]+/],
+    ['a key prefix', '?keyPrefix=shop:', /~shop:\S+ &[^\s`]+/],
+  ])('N14: the documented ACL for %s permits what the server needs', async (_, query, patterns) => {
+    const [rules = ''] = patterns.exec(readFileSync(join(import.meta.dirname, '../../docs/running.md'), 'utf8')) ?? []
     const redis = await ownRedis()
-    const admin = redis.client()
-    await admin.call('acl', 'setuser', 'fleet', 'on', '>secret', '~*', '&*', '+@all', ...rules)
-    const refusals: unknown[] = []
-    const server = await start(
-      {},
-      {
-        redis: redis.url.replace('//', '//fleet:secret@'),
-        log: (event, fields) => void (event === 'redis-refused' && refusals.push(fields!['why'])),
-      },
-    )
-    expect([await statusOf(server, '/readyz'), await statusOf(server, '/healthz')]).toEqual([503, 200])
-    const denied = async () => Number(/errorstat_NOPERM:count=(\d+)/.exec(await admin.info('errorstats'))![1])
-    await expect.poll(denied).toBeGreaterThan(commands.length)
-    expect(refusals).toEqual(commands.map((command) => expect.stringContaining(`${command}: NOPERM`)))
-    await admin.call('acl', 'setuser', 'fleet', '&*', '+@all')
-    await expect.poll(() => statusOf(server, '/readyz')).toBe(200)
-    await meet(server, await start({}, { redis: redis.url }))
+    await redis.client().call('acl', 'setuser', 'fleet', 'on', '>secret', ...rules.split(' '), '+@all')
+    const server = await start({}, { redis: redis.url.replace('//', '//fleet:secret@') + query })
+    using(await joined(server.port, 'a'))
+    expect(await statusOf(server, '/readyz?strict')).toBe(200)
   })
 
   test('N14: a refusal that begins later fails readiness, and an outage does not', async () => {

@@ -22,8 +22,7 @@ export async function startRedis(
     url: `redis://127.0.0.1:${port}`,
     port,
     async stop() {
-      child.kill()
-      await once(child, 'exit')
+      if (child.kill()) await once(child, 'exit')
     },
   }
 }
