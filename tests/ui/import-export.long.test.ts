@@ -231,10 +231,10 @@ describe('importing items', { timeout: 60_000 }, () => {
     await expect.poll(items).toEqual([...before, '✓Kite', 'Rope', 'Oil', 'Salt'])
   })
 
-  test('importing a binary file shows advice and adds nothing', async () => {
+  test('importing a truncated workbook shows advice and adds nothing', async () => {
     await open('state=list')
     await dropOrPaste(page, 'drop', 'PK\u0003\u0004', 'market.xlsx')
-    await sheet().getByText('copy the list, and paste it here').waitFor()
+    await sheet().getByText('Download or export it again').waitFor()
     await expect.poll(() => sheet().getByRole('button', { name: 'Add', exact: true }).isDisabled()).toBe(true)
     await page.keyboard.press('Escape')
     await expect.poll(() => sheet().count()).toBe(0)
