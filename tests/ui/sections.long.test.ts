@@ -41,10 +41,9 @@ describe('sections', { timeout: 30_000 }, () => {
     await rows(page).not.toContain('Dairy')
     await focused(page).toBe('Bakery')
     await box(page, 'Sourdough').press('Alt+ArrowUp')
-    await rows(page).toContain('Sourdough Bakery')
-    await rows(page).not.toContain('Dairy')
+    await rows(page).toBe('Birthday Fruit Tomatoes Lemons Sourdough Household')
     await addBox(page).pressSequentially('Dairy:\nKefir\n')
-    await rows(page).toMatch(/Dairy \S+ Bakery/)
+    await rows(page).toMatch(/Dairy \S+ Household/)
   })
 
   test('a heading has no checkbox, counts hidden items too, and is edited and deleted like an item', async () => {
