@@ -92,6 +92,10 @@ export interface DeviceBack {
 
 /** Notices about recovery, in addition to those in `Notice`. */
 export type RecoveryNotice =
+  /** Edits wait for a keeper that the server no longer has. `problem`: why keeping the list again failed. */
+  | { readonly is: 'keeper-lost'; readonly problem: ServerCopy['problem'] }
+  /** The last Keep or Stop failed. */
+  | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
   /** `kept`: the number of own edits that are waiting. */
   | { readonly is: 'go-on'; readonly missing: readonly Tab[]; readonly kept: number }
   /** Replaces `read-along` if a user without a copy may force a new cluster. */

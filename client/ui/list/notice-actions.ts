@@ -5,7 +5,10 @@ import type { Action } from '../../view.ts'
 
 /** `onaction` receives the actions that are not edits of the list. */
 export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, controls: Controls, onaction: (action: Action) => void): void {
-  if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
+  // The page dismisses this one itself.
+  if (notice.is === 'keeper-refused') return
+  if (notice.is === 'keeper-lost') onaction({ do: 'keep-on-server', on: true })
+  else if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
   else if (notice.is === 'old-changes') controls.sheet = 'old-changes'
   else if (notice.is === 'back') {
     onaction({ do: 'seen-back' })

@@ -5,9 +5,11 @@ import { textsOf } from '../../i18n/language.svelte.ts'
 import { GENERAL } from '../messages/general.ts'
 import { RECOVERY, forceClusterLabel } from '../messages/recovery.ts'
 
-export type ShownNotice = Notice | RecoveryNotice
+/** `keeper`: the keeper's part in the wait that the notice reports. */
+export type ShownNotice = (Notice | RecoveryNotice) & { readonly keeper?: 'stuck' | 'away' }
 
 const SIGN_IN = textsOf('signIn')
+const SERVER = textsOf('server')
 const MOVED = textsOf('moved')
 const REPLACE_LINK = textsOf('replaceLink')
 
@@ -21,6 +23,8 @@ const PRIORITY: readonly ShownNotice['is'][] = [
   'sign-in',
   'moved',
   'lab',
+  'keeper-lost',
+  'keeper-refused',
   'go-on',
   'apart',
   'too-few',
@@ -49,12 +53,26 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
 
 /** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
 export function noticesIn(view: View): readonly ShownNotice[] {
-  const { notices, list, clusterView, goingOn } = view
-  const isOffline = list.at === 'here' && isAlone(clusterView)
+  const { notices, list, clusterView, goingOn, onServer } = view
+  // If the server cannot be reached either, this device is probably just offline.
+  const keeper = onServer?.is === 'stuck' || (onServer?.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
+  const isOffline = list.at === 'here' && isAlone(clusterView) && keeper === null
   const isSettled = isOffline || goingOn?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
   const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
-  return goingOn === null ? remaining : [...recoveryNotices(view), ...remaining]
+  const all = [...keeperNotices(view), ...recoveryNotices(view), ...remaining]
+  return all.map((notice) => (keeper !== null && isAboutWaiting(notice) ? { ...notice, keeper } : notice))
+}
+
+const isAboutWaiting = ({ is }: ShownNotice): boolean => ['too-few', 'read-along', 'go-on', 'newcomer'].includes(is)
+
+function keeperNotices({ onServer, list, notices }: View): readonly RecoveryNotice[] {
+  // The waiting screen shows the keeper's status itself.
+  if (!onServer || list.at === 'waiting') return []
+  const { is, problem } = onServer
+  // The notices about waiting are delayed, which gives the keeper of another server at this address time to connect.
+  if (is === 'lost' && notices.some(isAboutWaiting)) return [{ is: 'keeper-lost', problem }]
+  return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }
 
 function recoveryNotices({ goingOn, list, clusterView }: View): readonly RecoveryNotice[] {
@@ -74,6 +92,7 @@ export type NoticeAction = keyof ReturnType<typeof labels>
 const labels = () => ({
   who: GENERAL.who,
   options: REPLACE_LINK.options,
+  keep: SERVER.keepHere,
   save: GENERAL.saveACopy,
   'fresh-copy': GENERAL.freshCopy,
   reload: GENERAL.reload,
@@ -123,6 +142,8 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'sign-in': { tone: 'pending', icon: 'info', acts: ['sign-in'] },
   moved: { tone: 'plain', icon: 'info', acts: ['later', 'take-along'] },
   lab: { tone: 'pending', icon: 'info', acts: ['end-lab'] },
+  'keeper-lost': { tone: 'pending', icon: 'warning', acts: ['keep'] },
+  'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
   'too-few': { tone: 'pending', icon: 'boat', acts: ['who'] },
   'read-along': { tone: 'plain', icon: 'info', acts: [] },
   apart: { tone: 'plain', icon: 'info', acts: [] },

@@ -1,19 +1,20 @@
 /** The text of each notice. */
-import type { RecoveryNotice, Millis, Notice, Person } from '../../view.ts'
+import type { Millis, Person } from '../../view.ts'
 import { textsOf } from '../../i18n/language.svelte.ts'
+import type { ShownNotice } from '../list/notices.ts'
 import { isKnown } from '../list/offline-status.ts'
 import { authorName, listNames, listUsers, nameOf, sentences, GENERAL } from './general.ts'
 import { awayTexts, deviceBackTexts, nameOfDevice, newcomerTexts } from './recovery.ts'
 import { iceProblemText } from './ice-problems.ts'
 import { isolate } from './user-text.ts'
 
-type ShownNotice = Notice | RecoveryNotice
 type NoticeFormatters = {
   readonly [is in ShownNotice['is']]: (notice: Extract<ShownNotice, { is: is }>, now: Millis) => readonly [string, string]
 }
 
 const TEXTS = textsOf('notices')
 const SIGN_IN = textsOf('signIn')
+const SERVER = textsOf('server')
 const MOVED = textsOf('moved')
 const REPLACE_LINK = textsOf('replaceLink')
 const OLD_CHANGES = textsOf('oldChanges')
@@ -34,6 +35,8 @@ const NOTICES: NoticeFormatters = {
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
   lab: ({ by }) => TEXTS.lab(nameOf({ name: by })),
+  'keeper-lost': ({ problem }) => [SERVER.lacksList, SERVER[problem ?? 'keepAgain']],
+  'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
   'too-few': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)
     if (!areKnown) return [TEXTS.waitingForMore(missing), sentences(whereEditsAre(kept === null), TEXTS.askThem)]
@@ -83,5 +86,6 @@ function whom(people: readonly Person[], needed: number, names = people.map(name
 /** A notice's bold heading and its body. */
 export function noticeTexts(notice: ShownNotice, now: Millis): readonly [string, string] {
   // The table has an entry for each kind of notice, but TypeScript cannot correlate the key with the argument.
-  return (NOTICES[notice.is] as (notice: ShownNotice, now: Millis) => readonly [string, string])(notice, now)
+  const [title, body] = (NOTICES[notice.is] as (notice: ShownNotice, now: Millis) => readonly [string, string])(notice, now)
+  return [title, notice.keeper === undefined ? body : sentences(SERVER[notice.keeper] + GENERAL.stop, body)]
 }
