@@ -106,3 +106,27 @@ test('the page opens behind a proxy that strips its subpath when the URL has no 
   expect(page.url()).toBe(`http://localhost:${proxy.port}/lists/#AAECAwQFBgcICQoLDA0ODw`)
   await Promise.all([proxy.close(), server.close()])
 })
+
+test('the page opens offline behind a proxy that adds Vary', async () => {
+  const server = await serve()
+  const proxy = await listen(proxyOf(server.port, '', { vary: 'Origin, Accept', 'cache-control': 'no-store' }))
+  const page = await storedPage(`http://proxy.localhost:${proxy.port}/`)
+  await Promise.all([proxy.close(), server.close()])
+  await page.reload()
+  await expect.poll(() => page.locator('#page input').count()).toBeGreaterThan(0)
+})
+
+test("the manifest loads behind a proxy's sign-in", async () => {
+  const server = await serve()
+  const proxy = await listen((request, response) => {
+    if (request.headers.cookie === 'user=ana') proxyOf(server.port)(request, response)
+    else response.writeHead(403).end()
+  })
+  const url = `http://signed-in.localhost:${proxy.port}/`
+  await machine.context.addCookies([{ name: 'user', value: 'ana', url }])
+  const page = await machine.context.newPage()
+  await page.goto(url)
+  const { data } = await (await machine.context.newCDPSession(page)).send('Page.getAppManifest')
+  expect(data).toContain('standalone')
+  await Promise.all([proxy.close(), server.close()])
+})

@@ -15,12 +15,12 @@ export async function listen(answer: RequestListener, port = 0): Promise<{ reado
   return { port: (http.address() as AddressInfo).port, close }
 }
 
-/** Forwards requests to a local server, stripping the prefix `folder` from their paths. */
-export function proxyOf(port: number, folder = ''): RequestListener {
+/** Forwards requests to a local server, stripping the prefix `folder` from their paths. Adds `headers` to the responses. */
+export function proxyOf(port: number, folder = '', headers: Record<string, string> = {}): RequestListener {
   return (incoming, response) => {
     const path = `/${incoming.url!.slice(folder.length).replace(/^\//, '')}`
     const upstream = request({ host: 'localhost', port, method: incoming.method, path, headers: incoming.headers }, (upstreamResponse) => {
-      response.writeHead(upstreamResponse.statusCode!, upstreamResponse.headers)
+      response.writeHead(upstreamResponse.statusCode!, { ...upstreamResponse.headers, ...headers })
       upstreamResponse.pipe(response)
     })
     incoming.pipe(upstream.on('error', () => response.destroy()))
