@@ -8,6 +8,8 @@
   import Lazy from './components/Lazy.svelte'
   import type { LazyParts, ListProps } from './components/lazy-parts.ts'
   import { keepFocus } from './browser/focus-recovery.ts'
+  import { updateBadge } from './browser/badge.ts'
+  import { trackKeyboardHeight } from './browser/screen-keyboard.ts'
   import { tolerateTranslation } from './browser/translation.ts'
   import type { Screen, Action } from '../view.ts'
 
@@ -29,6 +31,9 @@
 
   $effect(() => tolerateTranslation(document.body))
   $effect(keepFocus)
+  $effect(trackKeyboardHeight)
+  // The badge outlasts the tab that set it.
+  $effect(updateBadge)
 
   /** In an idle tab, a blinking caret uses as much power as everything else together. */
   const isIdle = $derived(screen?.at === 'list' && screen.view.clusterView.rests === true)

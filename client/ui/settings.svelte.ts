@@ -16,6 +16,10 @@ class Settings {
 
   constructor() {
     applyTheme(this.#theme)
+    // The tab that notifies need not be the one in which the user changed the setting.
+    window.addEventListener('storage', ({ key, newValue }) => {
+      if (key === NOTIFICATIONS) this.#notifies = newValue === 'on'
+    })
   }
 
   get theme(): Theme {

@@ -104,7 +104,8 @@ describe('on a phone', { timeout: TEST_MS }, () => {
       await expect
         .poll(async () => {
           const field = (await page.locator('textarea:focus').boundingBox())!
-          return field.y + field.height < (await page.locator('.toast').boundingBox())!.y
+          const toast = (await page.locator('.toast').boundingBox())!
+          return field.y + field.height <= toast.y || toast.y + toast.height <= field.y
         })
         .toBe(true)
       await expect

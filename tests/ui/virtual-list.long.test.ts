@@ -148,6 +148,16 @@ describe('UI 3 a virtualized list', { timeout: TEST_MS }, () => {
     expect(await page.evaluate(() => getSelection()!.toString())).toBe('Item 902')
   })
 
+  test.each([400, JUST_OVER])(
+    'after the shortcut for Find, the browser skips none of %i rows, as Safari 18 would not search them',
+    async (count) => {
+      await openList(count)
+      await page.keyboard.press('Control+f')
+      const values = await page.locator('.chunk').evaluateAll((chunks) => chunks.map((chunk) => getComputedStyle(chunk).contentVisibility))
+      expect(new Set(values)).toEqual(new Set(['visible']))
+    },
+  )
+
   test('printing renders every row, and releases them afterwards', async () => {
     await openList(JUST_OVER)
     const printed = await page.evaluateHandle(() => {

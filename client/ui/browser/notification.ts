@@ -1,15 +1,57 @@
-/** Shows a system notification from the open page. It replaces an earlier one with the same title. Returns a function that closes it. */
-export async function showNotification(title: string, body: string): Promise<() => void> {
-  const options = { body, tag: title, icon: 'icon-192.png', data: location.href }
-  try {
-    const notification = new Notification(title, options)
-    notification.addEventListener('click', () => window.focus())
-    return () => notification.close()
-  } catch {
-    // Phones show notifications only through the service worker.
-    const registration = await navigator.serviceWorker.ready
-    await registration.showNotification(title, options)
-    const shown = await registration.getNotifications({ tag: title })
-    return () => shown.forEach((one) => one.close())
+/** The one system notification of a list. */
+export class ListNotification {
+  readonly #tag: string
+  #shown: Notification | null = null
+  #unmark = (): void => {}
+  /** Calls through the service worker are asynchronous, and must not overtake each other. */
+  #queue = Promise.resolve()
+
+  constructor(tag: string) {
+    this.#tag = tag
+  }
+
+  /** Closes the previous one first: a replacement by tag is silent, and Safari ignores tags. */
+  show(title: string, body: string): void {
+    const options = { body, tag: this.#tag, renotify: true, icon: 'icon-192.png', data: location.href }
+    this.close()
+    this.#enqueue(async () => {
+      try {
+        this.#shown = new Notification(title, options)
+        this.#shown.addEventListener('click', () => window.focus())
+      } catch {
+        // Phones show notifications only through the service worker.
+        const registration = await navigator.serviceWorker.ready
+        this.#markSender(registration)
+        await registration.showNotification(title, options)
+      }
+    })
+  }
+
+  /** Also closes one that an earlier tab showed through the service worker. */
+  close(): void {
+    this.#enqueue(async () => {
+      this.#shown?.close()
+      this.#shown = null
+      this.#unmark()
+      if (Notification.permission !== 'granted') return
+      const registration = await navigator.serviceWorker.getRegistration()
+      for (const shown of (await registration?.getNotifications({ tag: this.#tag })) ?? []) shown.close()
+    })
+  }
+
+  /** Holds a lock by which the service worker finds this tab after a tap. Only the worker knows the tab's client id. */
+  #markSender({ active }: ServiceWorkerRegistration): void {
+    const closed = new Promise<void>((resolve) => (this.#unmark = resolve))
+    const { port1, port2 } = new MessageChannel()
+    port1.addEventListener('message', ({ data: id }) => {
+      port1.close()
+      void navigator.locks.request(`${this.#tag}:${id}`, () => closed)
+    })
+    port1.start()
+    active?.postMessage('client-id', [port2])
+  }
+
+  #enqueue(step: () => Promise<void>): void {
+    this.#queue = this.#queue.then(step).catch(() => {}) // The browser lacks or forbids notifications.
   }
 }

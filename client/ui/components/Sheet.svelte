@@ -77,7 +77,8 @@
 <style>
   .sheet {
     width: min(30rem, calc(100vw - 2rem));
-    max-height: calc(100dvh - 2rem);
+    bottom: var(--keyboard);
+    max-height: calc(100dvh - 2rem - var(--keyboard));
     margin: auto;
     padding: 0;
     border: 0;
@@ -144,7 +145,7 @@
     .sheet {
       width: 100%;
       max-width: none;
-      max-height: calc(100dvh - 3rem);
+      max-height: calc(100dvh - 3rem - var(--keyboard));
       margin: auto 0 0;
       border-radius: 1rem 1rem 0 0;
       padding-bottom: env(safe-area-inset-bottom);

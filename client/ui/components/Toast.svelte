@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A toast at the bottom of the page. It stays for 6 s, or 10 s if it has an action, and as long as it is hovered or focused. */
-  import { showCaret } from '../rows/caret.ts'
+  import { keepClear } from '../browser/keep-clear.ts'
   import Icon from './Icon.svelte'
   import UserText from './UserText.svelte'
   import type { ToastButton } from '../list/toast-actions.ts'
@@ -12,12 +12,6 @@
     onend: () => void
   }
   let { words, buttons, onend }: Props = $props()
-
-  /** Scrolls so that the toast does not cover the row being edited. */
-  function uncoverCaret(): void {
-    const field = document.activeElement
-    if (field instanceof HTMLTextAreaElement && field.closest('.editor') !== null) showCaret(field)
-  }
 
   let isHeld = $state(false)
   let durationMs = $derived(buttons.length === 0 ? 6_000 : 10_000)
@@ -31,13 +25,11 @@
 <!-- svelte-ignore a11y_no_static_element_interactions: hovering only pauses the toast's timer. -->
 <div
   class="toast"
-  data-foot
   onpointerenter={() => (isHeld = true)}
   onpointerleave={() => (isHeld = false)}
   onfocusin={() => (isHeld = true)}
   onfocusout={() => (isHeld = false)}
-  onanimationend={uncoverCaret}
-  {@attach uncoverCaret}
+  {@attach (toast) => keepClear(toast, () => isHeld)}
 >
   <span class:long={buttons.length > 1 && words.length > 30}><UserText {words} /></span>
   {#each buttons as { label, act } (label)}

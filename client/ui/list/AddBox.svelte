@@ -164,7 +164,7 @@
 
 <div class="end" aria-hidden="true" {@attach (place) => end.watch(place)}></div>
 <form
-  class="add"
+  class="add keep-clear"
   class:typed={text.trim() !== ''}
   class:open={isOpen}
   data-foot={end.isDocked ? 'docked' : ''}
@@ -199,7 +199,7 @@
       {@attach refuseHugeText((words) => controls.showToast(words))}
       {@attach focusIfEmpty}></textarea>
   </span>
-  <span class="there">
+  <span class="there" class:shown={duplicate !== null}>
     <span role="status">{duplicate === null ? '' : duplicate.done ? GENERAL.doneAlready : GENERAL.onTheListAlready}</span>
     {#if duplicate?.done === true}
       <button
@@ -221,6 +221,7 @@
     position: relative;
     display: grid;
     grid-template-columns: 1.5rem 1.875rem minmax(0, 1fr);
+    grid-auto-columns: fit-content(45%);
     align-items: start;
     min-height: var(--row);
     margin-top: var(--s1);
@@ -253,19 +254,17 @@
   .there {
     grid-row: 1;
   }
-  /* Overlays the end of the field. Duplicate texts are usually short, so it rarely covers them. */
   .there {
-    grid-column: 3;
-    justify-self: end;
+    grid-column: -1;
     align-self: center;
-    padding-inline: var(--s3);
-    background: inherit;
     font-size: var(--text-s);
-    pointer-events: none;
+    text-align: end;
+  }
+  .there.shown {
+    padding-inline: var(--s3);
   }
   .there .button {
     margin-inline-end: calc(-1 * var(--s2));
-    pointer-events: auto;
   }
   @media (pointer: coarse) {
     .there .button {
@@ -297,7 +296,7 @@
   @media (min-width: 40.01rem) and (min-height: 480px) {
     .add {
       position: sticky;
-      bottom: var(--s2);
+      bottom: calc(var(--s2) + var(--keyboard));
       z-index: 2;
     }
     /*
@@ -358,8 +357,7 @@
     .add:focus-within {
       box-shadow: inset 0 2px 0 var(--accent);
     }
-    .field,
-    .there {
+    .field {
       grid-column: 2;
     }
     .plus {
@@ -386,12 +384,17 @@
       padding-inline: 0.25rem;
     }
   }
+  /* In a short window the rows get the space. The focused box stays docked, because its keyboard may be why the window is short. */
   @media (max-width: 40rem) and (max-height: 479.98px) {
-    .add {
+    .add:not(:focus-within) {
       position: relative;
       inset: auto;
       z-index: auto;
       max-height: none;
+    }
+    /* Keeps its place, so that the buttons below do not move while they are pressed. */
+    .end:has(+ .add:focus-within) {
+      margin-bottom: 3.5rem;
     }
   }
   @media (pointer: coarse) and (min-width: 40.01rem) {

@@ -19,7 +19,7 @@
   import ClusterButton from '../cluster/ClusterButton.svelte'
   import MobileToolbar from '../rows/MobileToolbar.svelte'
   import Icon from '../components/Icon.svelte'
-  import { pageShortcut, type PageShortcut } from './keys.ts'
+  import { isFindShortcut, pageShortcut, type PageShortcut } from './keys.ts'
   import Lazy from '../components/Lazy.svelte'
   import { sustained } from '../components/delayed.svelte.ts'
   import type { ListProps } from '../components/lazy-parts.ts'
@@ -28,7 +28,7 @@
   import HiddenTabAlerts from './HiddenTabAlerts.svelte'
   import { joinIndicatorOf } from './join-indicator.ts'
   import ListMenu from './ListMenu.svelte'
-  import { topNotice, noticesIn, setNoticeAttribute } from './notices.ts'
+  import { topNotice, noticesIn, setNoticeAttribute, type ShownNotice } from './notices.ts'
   import { reminderOf } from './phone-links.ts'
   import { handleNoticeAction, sendEdit } from './notice-actions.ts'
   import NothingFound from './NothingFound.svelte'
@@ -36,7 +36,6 @@
   import { copyText } from '../browser/clipboard-and-files.ts'
   import Rows from '../rows/Rows.svelte'
   import { rowOf } from '../rows/steady-order.svelte.ts'
-  import { trackKeyboardHeight } from '../browser/screen-keyboard.ts'
   import SearchField from './SearchField.svelte'
   import { SearchToggle } from './search-toggle.ts'
   import { settings } from '../settings.svelte.ts'
@@ -77,8 +76,13 @@
   let name = $derived('name' in list ? list.name : '')
   let locked = $derived(!view.can.edit)
   const isNotTyping = sustained(() => controls.editing === null && controls.drafts.box === '', 3_000)
-  // Do not prompt for a user name while the user is typing.
-  let notice = $derived(topNotice(noticesIn(view).filter((one) => one.is !== 'opened' || one.by === null || isNotTyping.on)))
+  let keeperProblem = $derived(view.onServer?.problem ?? null)
+  /** False once the user has dismissed the notice, until the next request fails. */
+  let isProblemUnread = $state(false)
+  $effect.pre(() => {
+    isProblemUnread = keeperProblem !== null
+  })
+  let notice = $derived(topNotice(noticesIn(view).filter(isDue)))
   let toast = $derived(view.toasts.at(-1) ?? null)
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
   const hasPendingEdits = sustained(() => 'items' in list && controls.index.of(list.items).pending.length > 0, 150)
@@ -128,9 +132,9 @@
   $effect(() => () => setNoticeAttribute(false))
   $effect(() => showFavicon(hasPendingEdits.on))
   $effect(() => () => showFavicon(false))
-  $effect(trackKeyboardHeight)
   $effect(() => (settings.keepsScreenOn ? keepScreenOn() : undefined))
   let unseenCount = $state(0)
+  let hasUsedFind = $state(false)
 
   // A shorter absence is just the other tab reloading.
   const isAlone = sustained(() => controls.offline.away !== null, 1_500)
@@ -156,6 +160,13 @@
       ? { ...view.clusterView, tabs: view.clusterView.tabs.filter((tab) => !tab.me) }
       : view.clusterView,
   )
+
+  /** The name prompt waits while the user is typing, and Share explains the keeper's problems itself. */
+  function isDue(one: ShownNotice): boolean {
+    if (one.is === 'opened') return one.by === null || isNotTyping.on
+    if (one.is === 'keeper-refused') return isProblemUnread && controls.sheet !== 'share'
+    return one.is !== 'keeper-lost' || controls.sheet !== 'share'
+  }
 
   async function remind(): Promise<void> {
     controls.showToast((await copyText(await reminderOf(screen.link))) ? GENERAL.reminderCopied : GENERAL.notCopied)
@@ -201,14 +212,15 @@
       : ''}{GENERAL.app}</title
   ></svelte:head
 >
-<HiddenTabAlerts {view} {name} oncount={(count) => (unseenCount = count)} />
-<svelte:window {onkeydown} />
+<HiddenTabAlerts {view} {link} {name} oncount={(count) => (unseenCount = count)} />
+<svelte:window {onkeydown} onkeydowncapture={(event) => (hasUsedFind ||= isFindShortcut(event))} />
 <svelte:document
   onvisibilitychange={() => (document.visibilityState === 'hidden' ? controls.leave() : controls.offline.missedChanges.receive(view))}
 />
 
 <div
   class="flotilla"
+  class:findable={hasUsedFind}
   style:--ring={controls.offline.away === null ? null : 'var(--edge)'}
   data-mood={view.clusterView.mood}
   data-at={list.at}
@@ -252,7 +264,8 @@
           <NoticeBanner
             {notice}
             aboveDock={list.at === 'here' && view.can.edit}
-            onact={(act) => handleNoticeAction(shown, act, controls, onaction)}
+            onact={(act) =>
+              shown.is === 'keeper-refused' ? (isProblemUnread = false) : handleNoticeAction(shown, act, controls, onaction)}
           />
         {/key}
       {/if}
@@ -340,6 +353,10 @@
 </div>
 
 <style>
+  /* Find in Safari 18 misses the rows of lists and sheets that `content-visibility` skips. */
+  .findable :global(:is(.chunk, li)) {
+    content-visibility: visible !important;
+  }
   .tools {
     display: flex;
     gap: var(--s2);

@@ -3,6 +3,8 @@
    * The current notice, in reserved space below the header, or above the add box on a phone. It stays visible while scrolling, and moves to
    * the opposite edge of the window if it would cover the focused field.
    */
+  import { flushSync } from 'svelte'
+  import { focusedField } from '../browser/screen-keyboard.ts'
   import Boat from '../cluster/Boat.svelte'
   import Flag from '../cluster/Flag.svelte'
   import Icon from '../components/Icon.svelte'
@@ -25,13 +27,17 @@
   let banner: HTMLElement
   /** The notice's height while it is moved to the opposite edge of the window. Otherwise null. */
   let aside = $state<number | null>(null)
+  /** It would cover the field at either edge. */
+  let lacksRoom = $state(false)
 
   function avoidFocusedField(): void {
-    const field = document.activeElement?.closest('textarea, input:not([type=checkbox])')?.getBoundingClientRect()
+    const field = focusedField()?.getBoundingClientRect()
     const { top } = slot.getBoundingClientRect()
     const height = aside ?? banner.offsetHeight
     const isTypedBeneath = field !== undefined && field.bottom > top && field.top < top + height
-    aside = isTypedBeneath ? height : null
+    flushSync(() => (aside = isTypedBeneath ? height : null))
+    const moved = banner.getBoundingClientRect()
+    lacksRoom = isTypedBeneath && field.bottom > moved.top && field.top < moved.bottom
   }
 
   $effect(() => {
@@ -41,6 +47,7 @@
     const scheduleCheck = () => requestAnimationFrame(() => signal.aborted || avoidFocusedField())
     for (const type of ['focusin', 'focusout', 'input', 'scroll']) document.addEventListener(type, scheduleCheck, { signal, passive: true })
     window.addEventListener('resize', scheduleCheck, { signal })
+    window.visualViewport?.addEventListener('resize', scheduleCheck, { signal })
     scheduleCheck()
     return () => controller.abort()
   })
@@ -48,7 +55,8 @@
 
 <div class="berth" class:lowest={!aboveDock} bind:this={slot} style:min-height={aside === null ? null : `${aside}px`}>
   <div
-    class="notice {appearance.tone}"
+    class="notice keep-clear {appearance.tone}"
+    style:visibility={lacksRoom ? 'hidden' : null}
     class:aside={aside !== null}
     bind:this={banner}
     role={appearance.tone === 'trouble' ? 'alert' : 'status'}
@@ -155,7 +163,7 @@
   @media (max-width: 40rem) {
     /* The notice overlaps the end of the list. Scrolling a row into view must not leave it underneath. */
     :global(html[data-notice]) {
-      scroll-padding-bottom: 10.5rem;
+      scroll-padding-bottom: calc(10.5rem + var(--keyboard));
     }
     .berth {
       position: fixed;
@@ -176,7 +184,7 @@
       justify-content: flex-end;
       row-gap: var(--s1);
       padding-block: 0.625rem;
-      padding-inline: 0.75rem 0.5rem;
+      padding-inline: 0.75rem 16px;
     }
     .notice:not(.aside) {
       border-radius: var(--r3) var(--r3) 0 0;
@@ -212,7 +220,7 @@
       margin: 0 0 var(--s3);
     }
     :global(html[data-notice]) {
-      scroll-padding-bottom: 5rem;
+      scroll-padding-bottom: calc(5rem + var(--keyboard));
     }
   }
   @media (forced-colors: active) {

@@ -17,7 +17,7 @@
 </script>
 
 <div
-  class="handbar narrow"
+  class="handbar narrow keep-clear"
   role="toolbar"
   translate="no"
   aria-label={item.text}
@@ -55,8 +55,6 @@
   </button>
   <button type="button" translate="yes" class="fin" onclick={() => controls.finishEditing()}>{GENERAL.ok}</button>
 </div>
-<!-- A spacer, so that the last rows can be scrolled above a keyboard that covers the page. -->
-<div class="room" aria-hidden="true"></div>
 
 <style>
   .handbar {
@@ -83,9 +81,6 @@
     background: none;
     color: var(--ink-2);
     font: 500 0.6875rem/1 var(--sans);
-  }
-  .room {
-    height: var(--keyboard);
   }
   .fin {
     color: var(--accent);

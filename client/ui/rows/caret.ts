@@ -1,28 +1,31 @@
 /** Scrolls to keep the caret visible, between the header and whatever covers the bottom of the window. */
+import { visibleSpan, type VerticalSpan } from '../browser/screen-keyboard.ts'
 
 /** Margin above and below the caret's line, in px. */
 const MARGIN = 8
 
 export function showCaret(field: HTMLTextAreaElement): void {
   const box = field.getBoundingClientRect()
-  const line = Number.parseFloat(getComputedStyle(field).lineHeight)
-  const ceiling = (document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + MARGIN
+  const ceiling = Math.max(visibleSpan().top, document.querySelector('header')?.getBoundingClientRect().bottom ?? 0) + MARGIN
   const floor = visibleBottom() - MARGIN
   // Show the whole text if it fits, otherwise the caret's line.
-  const caret = box.top + caretTop(field, line)
-  const [top, bottom] = box.height <= floor - ceiling ? [box.top, box.bottom] : [caret, caret + line]
+  const { top, bottom } = box.height <= floor - ceiling ? box : caretLine(field)
   const by = bottom > floor ? bottom - floor : top < ceiling ? top - ceiling : 0
   if (by !== 0) window.scrollBy({ top: by, behavior: 'instant' })
 }
 
+export function caretLine(field: HTMLTextAreaElement): VerticalSpan {
+  const line = Number.parseFloat(getComputedStyle(field).lineHeight)
+  const top = field.getBoundingClientRect().top + caretTop(field, line)
+  return { top, bottom: top + line }
+}
+
 /** The top edge of the keyboard, the mobile toolbar or the docked add box, whichever is highest. */
 function visibleBottom(): number {
-  const keyboard = window.visualViewport
-  const foot = keyboard === null ? window.innerHeight : keyboard.offsetTop + keyboard.height
   const bars = [...document.querySelectorAll<HTMLElement>('[data-foot]')].filter(coversRows)
   // On a wide screen the mobile toolbar is hidden: it has no height and covers nothing.
   const shown = bars.map((bar) => bar.getBoundingClientRect()).filter(({ height }) => height > 0)
-  return Math.min(foot, ...shown.map(({ top }) => top))
+  return Math.min(visibleSpan().bottom, ...shown.map(({ top }) => top))
 }
 
 function coversRows(bar: HTMLElement): boolean {
