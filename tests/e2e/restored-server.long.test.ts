@@ -1,4 +1,4 @@
-/** In real browsers: the keeper's data folder is restored from a backup while no tab has the list open. */
+/** In real browsers: the keeper's data folder is restored from a backup, or lost, while no tab has the list open. */
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -63,4 +63,17 @@ test('G10 G11: edits from before and after the keeper is restored from a backup 
     for (const tab of [ann, ben])
       await expect.poll(async () => (await items(tab)).toSorted()).toEqual(['Lamp', 'Map', 'Rope', 'Stove', 'Tent'])
     expect(await items(ann)).toEqual(await items(ben))
+  }))
+
+test('K12: after the server has lost its folder, the notice says so, and its button lets edits commit again', () =>
+  environment.play(async (scenario) => {
+    const first = await scenario.createList('ann', 'Ann', 'Market')
+    await enableKeeper(first)
+    await untilServerLeads(scenario, first)
+    await first.close()
+    await restart(() => rmSync(keep, { recursive: true }))
+    const ann = await scenario.open('ann', 'Ann again', first.link)
+    await ann.add('Figs')
+    await ann.page.locator('.notice', { hasText: 'does not have the list' }).getByRole('button', { name: 'Keep it here' }).click()
+    await untilAgreed(scenario, ann, 'Figs')
   }))

@@ -41,6 +41,7 @@ export class SiblingTabs {
       controller.abort()
       this.#channel?.close()
       this.#resign()
+      this.isNotifier = false
     }
   }
 

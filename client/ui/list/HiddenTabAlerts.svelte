@@ -1,6 +1,6 @@
 <script lang="ts">
   /** While no tab shows the list, counts what others added, for the title and the app's badge, and notifies if the user wants that. */
-  import { onMount, untrack } from 'svelte'
+  import { untrack } from 'svelte'
   import type { Item, View } from '../../view.ts'
   import { keyOf } from '../../storage/web-storage.ts'
   import { addToBadge, alertsLock } from '../browser/badge.ts'
@@ -24,6 +24,8 @@
   const notification = new ListNotification(alertsLock(list))
   const additions = new UnseenAdditions()
   let isHidden = $state(document.hidden)
+  /** A page that holds locks cannot enter the back-forward cache. */
+  let hasLeft = $state(false)
   let unseen = $derived(additions.update(view, isHidden && !tabs.isAnotherVisible))
   let count = $derived(unseen.length)
   let isAnyUnseen = $derived(count > 0)
@@ -37,9 +39,9 @@
     notification.show(name || GENERAL.app, [GENERAL.newItems(items.length), ...texts].join('\n'))
   }
 
-  onMount(() => tabs.join())
+  $effect(() => (hasLeft ? undefined : untrack(() => tabs.join())))
   $effect(() => {
-    if (isHidden) return
+    if (isHidden || hasLeft) return
     notification.close()
     return tabs.show()
   })
@@ -54,4 +56,5 @@
   $effect(() => (isAnyUnseen && tabs.isNotifier ? () => notification.close() : undefined))
 </script>
 
+<svelte:window onpagehide={() => (hasLeft = true)} onpageshow={() => (hasLeft = false)} />
 <svelte:document onvisibilitychange={() => (isHidden = document.hidden)} />
