@@ -355,6 +355,8 @@
       background: var(--raised);
     }
     .add:focus-within {
+      /* Above a tall keyboard, a long text reaches the header. */
+      z-index: 6;
       box-shadow: inset 0 2px 0 var(--accent);
     }
     .field {
