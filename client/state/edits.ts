@@ -72,6 +72,10 @@ export class Edits {
   readonly #reverts = new WeakMap<Command, CommandId>()
   /** Pending commands that need level 6. If the list cannot rise, they are downgraded or skipped before their result arrives. */
   readonly #needSections = new Set<CommandId>()
+  /** Pending headings that the user added, as opposed to a program. */
+  readonly #pendingHeadings = new Set<CommandId>()
+  /** Newly agreed ids that `SectionMerger` has yet to check. */
+  readonly arrivals = new Set<ItemId>()
   #nextToast: ToastId = 1
   /** The item that was added last. */
   #added: ItemId | null = null
@@ -308,7 +312,9 @@ export class Edits {
     this.#outcomes.delete(id)
     const isBlocked = this.#needSections.delete(id) && this.#client.replica.level < SECTION_LEVEL
     if (isBlocked && (result.ok || result.reason === 'skipped')) this.toast({ is: 'older-member' })
+    const mayMerge = this.#pendingHeadings.delete(id) || !this.#client.proposals.isOwn(session)
     if (result.ok) {
+      if (mayMerge) this.arrivals.add(id)
       this.#unapplied.delete(id)
       if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'left-alone')) {
         this.removeToasts('left-alone')
@@ -459,6 +465,7 @@ export class Edits {
       return { id: null, back: null }
     }
     const id = commandId(given.session, given.seq)
+    if (command.type === 'add' && command.heading) this.#pendingHeadings.add(id)
     if (levelOf(command) === SECTION_LEVEL) this.#needSections.add(id)
     const slot = command.type === 'delete' || command.type === 'restore' || command.type === 'check' ? before.order.find(command.id) : null
     if (slot !== null) this.#deletions.remember(slot)

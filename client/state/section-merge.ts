@@ -1,6 +1,7 @@
 /**
  * Merges sections that two pages created without seeing each other's heading (C37). A merge consists of ordinary commands, so it needs no
- * new level, and it does not matter whether the second heading came from an outbox, a union or an older build.
+ * new level. The list does not record what an author saw, so only a heading that has just arrived from this page's user or from a union
+ * starts a merge. Equal headings in a stored list, or from a program, may be deliberate.
  */
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import type { ListClientApi } from '../../shared/list-client/queries.ts'
@@ -20,13 +21,16 @@ const MERGES_MAX = 10
 
 export class SectionMerger {
   readonly #client: ListClientApi
+  readonly #arrivals: Set<ItemId>
   readonly #clock: Clock
   readonly #requestUpdate: () => void
   #checked: { readonly list: List; readonly version: number } | null = null
   #state: 'idle' | 'scheduled' | 'due' = 'idle'
 
-  constructor(client: ListClientApi, clock: Clock, requestUpdate: () => void) {
+  /** `arrivals`: the ids that may start a merge. The merger empties the set once nothing is left to merge. */
+  constructor(client: ListClientApi, arrivals: Set<ItemId>, clock: Clock, requestUpdate: () => void) {
     this.#client = client
+    this.#arrivals = arrivals
     this.#clock = clock
     this.#requestUpdate = requestUpdate
   }
@@ -39,7 +43,7 @@ export class SectionMerger {
 
   #schedule(): void {
     const { agreed } = this.#client.replica
-    if (!agreed.hasHeadings || (this.#checked?.list === agreed && this.#checked.version === agreed.order.version)) return
+    if (this.#arrivals.size === 0 || (this.#checked?.list === agreed && this.#checked.version === agreed.order.version)) return
     const isLeader = this.#client.status.role === 'leader'
     const delay: Millis = isLeader ? DELAY_MS.leader : DELAY_MS.others + DELAY_MS.jitter * this.#clock.random()
     this.#state = 'scheduled'
@@ -49,8 +53,13 @@ export class SectionMerger {
   #check(): void {
     const { agreed } = this.#client.replica
     this.#checked = { list: agreed, version: agreed.order.version }
-    this.#state = mergeCommands(agreed).length > 0 ? 'due' : 'idle'
+    this.#state = this.#commands().length > 0 ? 'due' : 'idle'
     if (this.#state === 'due') this.#requestUpdate()
+    else this.#arrivals.clear()
+  }
+
+  #commands(): readonly Command[] {
+    return mergeCommands(this.#client.replica.agreed, (id) => this.#arrivals.has(id))
   }
 
   #merge(): void {
@@ -58,7 +67,7 @@ export class SectionMerger {
     // A pending edit may rename or delete one of the headings. Without a leader, the merge would show as an edit that waits.
     if (status.pending > 0 || status.leader === null) return
     this.#state = 'idle'
-    for (const command of mergeCommands(replica.agreed)) this.#client.enqueue(bytesOf(command, replica.level))
+    for (const command of this.#commands()) this.#client.enqueue(bytesOf(command, replica.level))
   }
 }
 
@@ -66,16 +75,29 @@ export class SectionMerger {
  * A page never adds a heading that it can see, so equal headings from two sessions were concurrent. Those that one paste repeats, and those
  * that a user renamed, converted or restored, are deliberate and stay.
  */
-export function mergeCommands(list: List): readonly Command[] {
+export function mergeCommands(list: List, hasArrived: (id: ItemId) => boolean = () => true): readonly Command[] {
   const survivors = new Map<string, Slot>()
   const merges: (readonly Command[])[] = []
-  for (const slot of allSlots(list.order).filter(isHeadingAsAdded).toSorted(byPrecedence)) {
+  for (const slot of withoutOutlines(allSlots(list.order).filter(isHeadingAsAdded)).toSorted(byPrecedence)) {
     const key = duplicateKey(slot.item.text)
     const survivor = survivors.get(key)
     if (survivor === undefined) survivors.set(key, slot)
-    else if (ownerSession(survivor.item.id) !== ownerSession(slot.item.id)) merges.push(mergeInto(survivor, slot))
+    else if (hasArrived(survivor.item.id) || hasArrived(slot.item.id)) merges.push(mergeInto(survivor, slot))
   }
   return merges.slice(0, MERGES_MAX).flat()
+}
+
+/** Leaves out every heading of a session that repeats one, such as "Lunch" under each day, because their order carries meaning. */
+function withoutOutlines(headings: readonly Slot[]): readonly Slot[] {
+  const seen = new Set<string>()
+  const repeating = new Set<string>()
+  for (const { item } of headings) {
+    const session = ownerSession(item.id)
+    const key = `${session} ${duplicateKey(item.text)}`
+    if (seen.has(key)) repeating.add(session)
+    seen.add(key)
+  }
+  return headings.filter(({ item }) => !repeating.has(ownerSession(item.id)))
 }
 
 function isHeadingAsAdded(slot: Slot): boolean {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { Edits } from '../../client/state/edits.ts'
 import { mergeCommands, SectionMerger } from '../../client/state/section-merge.ts'
+import { bytesOf } from '../../client/tab/encode-command.ts'
 import { diffLists } from '../../shared/list-client/diff.ts'
 import { END, type Command } from '../../shared/list/commands.ts'
 import type { List } from '../../shared/list/list.ts'
@@ -24,7 +25,7 @@ async function openPage(fixture: BrowsersFixture, machine: Machine, name: string
   const changed = (): void => void clock.wake(clock.now() + 16, () => page?.merger.update())
   const client = await fixture.tab(machine, name, changed, { handleResult: (...result) => page?.edits.handleResult(...result) })
   const edits = new Edits(client)
-  page = { edits, merger: new SectionMerger(client, clock, changed) }
+  page = { edits, merger: new SectionMerger(client, edits.arrivals, clock, changed) }
   const type = (rows: string): void => {
     for (const row of rows.split(' ')) edits.add(edits.view().overlay.items.at(-1)?.id ?? null, [{ ...lineOf(row), done: false }])
   }
@@ -153,4 +154,22 @@ test('C37: after any adds, merges and unions in three clusters, each item is und
     for (const { id, text } of items) expect(headingOf(last.agreed.order.find(id))?.item.text).toBe(text)
   })
   fc.assert(property, { numRuns: 200 })
+})
+
+test('C37: a heading that a program repeats from another page stays, also when the list is opened again', async () => {
+  const { fixture, laptop, phone } = await twoPages()
+  laptop.type('#Lunch soup #Tuesday')
+  await fixture.pass(3_000)
+  phone.client.enqueue(bytesOf({ type: 'add', after: END, text: 'Lunch', heading: true }, phone.client.replica.level))
+  await fixture.pass(3_000)
+  phone.close()
+  const reloaded = await openPage(fixture, fixture.phone, 'c')
+  reloaded.type('#Supper')
+  await fixture.pass(3_000)
+  expect(reloaded.rows()).toBe('#Lunch soup #Tuesday #Lunch #Supper')
+})
+
+test('C37: a plan that repeats a heading keeps its structure when another page adds that heading too', () => {
+  const plan = '#Monday #Lunch soup #Tuesday #Lunch rice'
+  expect(merge(listWith({ ben: plan, ada: '#Lunch pie #Tuesday' }))).toBe(`${plan} #Lunch pie #Tuesday`)
 })
