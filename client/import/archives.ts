@@ -3,7 +3,7 @@ import { baseName, selectFiles } from './file-names.ts'
 import { ByteBudget, ImportError, decodeFile, type FileText, type ImportFailure } from './file-text.ts'
 import { parseRelationships, readPart, reportOtherParts } from './office-parts.ts'
 import type { ReportUnread } from './types.ts'
-import { wordToText } from './word.ts'
+import { readWord } from './word.ts'
 import { WORKBOOK_PART, readWorkbook } from './workbook.ts'
 import { DamagedZipError, Zip, type ZipEntry } from './zip.ts'
 
@@ -50,7 +50,7 @@ async function readZip(file: string, blob: Blob, context: ArchiveContext): Promi
   const document = await findMainPart(zip)
   if (document !== null) await reportOtherParts(zip, context.report)
   if (document !== null && WORKBOOK_NAME.test(document)) return readWorkbook(file, zip, document, context.report)
-  if (document !== null) return [{ file, text: wordToText(await readPart(zip, document)) }]
+  if (document !== null) return [{ file, text: await readWord(zip, document, context.report) }]
   if (OFFICE_MARKERS.some((name) => zip.find(name) !== undefined)) throw new ImportError('workbook')
   if (context.depth > DEPTH_MAX) throw new ImportError('failed')
   const texts: (readonly FileText[])[] = []

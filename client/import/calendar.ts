@@ -1,7 +1,8 @@
 /** Reads tasks from an iCalendar file (RFC 5545), as exported by Apple Reminders, Nextcloud, Thunderbird and others. */
-import { clean, cleanLine } from '../text/clean.ts'
-import { isDate } from '../text/done-words.ts'
-import { asLines, inOrder, type ImportedList, type Task } from './types.ts'
+import { cleanLine } from '../text/clean.ts'
+import { fieldsOf, idOf, type Fields } from './fields.ts'
+import { listsOfTasks } from './record-lists.ts'
+import type { ImportedList, ReportUnread } from './types.ts'
 
 interface CalendarLine {
   /** Upper case. */
@@ -14,12 +15,9 @@ interface CalendarLine {
 /** Captures a content line's name, parameters and value. Quoted parameter values may contain colons. */
 const LINE = /^([\w-]+)((?:;[^=:]+=(?:"[^"]*"|[^":;])*)*):(.*)$/
 
-/** `isOccurrence`: the entry is a single occurrence of a recurring task (RFC 5545, 3.8.4.4). */
-type CalendarTask = Task & { readonly isOneTime: boolean }
-
 /** One list for each calendar that has tasks. Returns none if the file is truncated. */
-export function listsInCalendar(text: string): readonly ImportedList[] {
-  const lists: { name: string; tasks: CalendarTask[] }[] = []
+export function listsInCalendar(text: string, report: ReportUnread = () => {}): readonly ImportedList[] {
+  const lists: { name: string; tasks: Fields[] }[] = []
   const open: string[] = []
   let task: CalendarLine[] = []
   for (const line of parseLines(text)) {
@@ -31,15 +29,16 @@ export function listsInCalendar(text: string): readonly ImportedList[] {
       if (open.length === 2) task = []
     } else if (name === 'END') {
       open.pop()
-      if (within === 'VCALENDAR/VTODO') lists.at(-1)!.tasks.push(...tasksOf(task))
+      if (within === 'VCALENDAR/VTODO') lists.at(-1)!.tasks.push(recordOf(task))
     } else if (within === 'VCALENDAR/VTODO') task.push(line)
+    else if (name === 'SUMMARY' && open.length === 2) report({ name: cleanLine(unescapeText(value)), why: 'event' })
     else if (within === 'VCALENDAR' && /^(?:X-WR-CALNAME|NAME)$/.test(name)) lists.at(-1)!.name = cleanLine(unescapeText(value))
   }
   if (open.length > 0) return []
   return lists.flatMap(({ name, tasks }) => {
-    const whole = new Set(tasks.flatMap(({ id, isOneTime }) => (isOneTime ? [] : [id])))
-    const distinct = tasks.filter(({ id, isOneTime }) => !isOneTime || !whole.has(id))
-    return distinct.length === 0 ? [] : [{ name, lines: asLines(inOrder(distinct)) }]
+    const whole = new Set(tasks.filter((one) => !isOccurrence(one)).map(idOf))
+    const distinct = tasks.filter((one) => !isOccurrence(one) || !whole.has(idOf(one)))
+    return listsOfTasks(distinct, report).map((list) => ({ ...list, name }))
   })
 }
 
@@ -52,29 +51,24 @@ function parseLines(text: string): readonly CalendarLine[] {
   })
 }
 
-function tasksOf(lines: readonly CalendarLine[]): readonly CalendarTask[] {
-  const valueOf = (name: string): string => lines.find((line) => line.name === name)?.value ?? ''
-  const text = clean(unescapeText(valueOf('SUMMARY')))
-  const status = valueOf('STATUS').trim().toUpperCase()
-  if (text === '' || status === 'CANCELLED') return []
-  const parent = lines.find(({ name, parameters }) => name === 'RELATED-TO' && !/RELTYPE="?(?!PARENT)/.test(parameters))
-  const place = valueOf('X-APPLE-SORT-ORDER')
-  return [
-    {
-      id: valueOf('UID'),
-      parent: parent?.value ?? '',
-      list: '',
-      place: place === '' ? null : Number(place),
-      text,
-      // A task that was reopened may keep its completion date, so the status wins.
-      done: status === '' ? isCompletion(valueOf('COMPLETED')) || valueOf('PERCENT-COMPLETE').trim() === '100' : status === 'COMPLETED',
-      repeats: valueOf('RRULE') !== '',
-      isOneTime: valueOf('RECURRENCE-ID') !== '',
-    },
-  ]
-}
+/** Whether the entry is a single occurrence of a recurring task (RFC 5545, 3.8.4.4). */
+const isOccurrence = (task: Fields): boolean => task.get('occurrence') !== ''
 
-const isCompletion = (value: string): boolean => isDate(value.trim().replace(/^(\d{4})(\d\d)(\d\d)/, '$1-$2-$3'))
+function recordOf(lines: readonly CalendarLine[]): Fields {
+  const valueOf = (name: string): string => lines.find((line) => line.name === name)?.value.trim() ?? ''
+  const parent = lines.find(({ name, parameters }) => name === 'RELATED-TO' && !/RELTYPE="?(?!PARENT)/.test(parameters))
+  return fieldsOf({
+    id: valueOf('UID'),
+    parent: parent?.value.trim(),
+    position: valueOf('X-APPLE-SORT-ORDER'),
+    text: unescapeText(valueOf('SUMMARY')),
+    status: valueOf('STATUS'),
+    completedAt: valueOf('COMPLETED').replace(/^(\d{4})(\d\d)(\d\d)/, '$1-$2-$3'),
+    progress: valueOf('PERCENT-COMPLETE') === '100' ? 100 : null,
+    repeat: valueOf('RRULE'),
+    occurrence: valueOf('RECURRENCE-ID'),
+  })
+}
 
 /** Unescapes a TEXT value (RFC 5545, 3.3.11). */
 function unescapeText(value: string): string {

@@ -1,4 +1,5 @@
-/** The words that mark a task, note or folder as deleted, archived or cancelled. No reader imports what they mark. */
+/** Decides what counts as deleted, archived, cancelled or repeated, for every reader. */
+import { inOrder, type ImportedList, type ReportUnread, type Task } from './types.ts'
 
 const BIN = [
   'trash(?: ?(?:can|bin))?|(?:recycle )?bin|wastebasket|recently deleted|(?:trashed|deleted)(?: ?(?:items|notes|tasks|lists))?',
@@ -19,10 +20,36 @@ const DISCARDED = [
 const DISCARDED_WORD = new RegExp(`^(?:is ?)?(?:${DISCARDED})$`, 'iu')
 
 /** Whether a status, or the name of a yes/no field, says that the task is cancelled, archived or deleted. */
-export const isDiscardedWord = (word: string): boolean => word.length < 40 && DISCARDED_WORD.test(wordsOf(word))
+export const isDiscardedWord = (word: string): boolean => word !== '' && word.length < 40 && DISCARDED_WORD.test(wordsOf(word))
 
 const wordsOf = (name: string): string =>
   name
     .normalize()
     .replaceAll(/[^\p{L}\p{N}]+/gu, ' ')
     .trim()
+
+/** Orders the tasks. Leaves out those below the `discarded` ids, at any depth, and each repetition of a task with the same id. */
+export function remainingTasks(tasks: readonly Task[], discarded: readonly string[]): readonly Task[] {
+  const ids = new Set(tasks.map(({ id }) => id))
+  const gone = new Set(discarded.filter((id) => id !== '' && !ids.has(id)))
+  const seen = new Set<string>()
+  return inOrder(tasks).filter(({ id, parent, list, section, text, done }) => {
+    const key = JSON.stringify([id, parent, list, section, text, done])
+    if (gone.has(parent)) gone.add(id)
+    const isKept = !gone.has(parent) && !seen.has(key)
+    seen.add(key)
+    return isKept
+  })
+}
+
+/** Apps export their bin as one of their lists. A file's only list is what the user asked for, whatever its name. */
+export function withoutBins(lists: readonly ImportedList[], report: ReportUnread): readonly ImportedList[] {
+  const bins = new Set(lists.length > 1 ? lists.filter(({ name }) => isBinName(name)) : [])
+  for (const { name } of bins) report({ name, why: 'deleted' })
+  return lists.filter((list) => !bins.has(list))
+}
+
+/** For readers without subtasks: the indexes of the items that remain without the completed copies of recurring tasks. */
+export function currentOccurrences(items: readonly Pick<Task, 'text' | 'done' | 'repeats'>[]): ReadonlySet<Task['place']> {
+  return new Set(inOrder(items.map((item, place) => ({ ...item, id: '', parent: '', list: '', place }))).map(({ place }) => place))
+}

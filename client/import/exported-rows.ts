@@ -1,9 +1,9 @@
 /** Reads CSV exports of known list apps, whose columns also describe lists, subtasks and task types. */
-import type { ImportedList } from './types.ts'
+import type { ImportedList, ReportUnread } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
+import { withoutBins } from './discarded.ts'
 import { fieldsOf, keyOf } from './fields.ts'
-import { asOneBoard, byListName, withDistinctNames, type NestedList } from './record-lists.ts'
-import { doneStateOf, isDeleted } from './record-state.ts'
+import { asOneBoard, listsOfTasks, withDistinctNames, type NestedList } from './record-lists.ts'
 
 /** A row's cells, keyed by column name. */
 type Row = Readonly<Record<string, string>>
@@ -23,7 +23,7 @@ const LABELS = /(?: @[^\s@]+)+$/
 const SUBTASK_START = /(?=[▫▪])/
 
 /** The lists in a known app's export, or null for any other table. */
-export function listsInRows(rows: readonly (readonly string[])[]): readonly ImportedList[] | null {
+export function listsInRows(rows: readonly (readonly string[])[], report: ReportUnread): readonly ImportedList[] | null {
   const names = rows.slice(0, HEADER_SEARCH_ROWS).map((row) => row.map(keyOf))
   const at = names.findIndex((row) => KNOWN_HEADERS.some((known) => known.every((name) => row.includes(name))))
   if (at < 0) return null
@@ -33,10 +33,8 @@ export function listsInRows(rows: readonly (readonly string[])[]): readonly Impo
     .filter(isTask)
     .map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))
   const isTrello = names[at]!.includes('cardname')
-  const lists = isTrello ? boardsOf(byListName(tasks)) : withDistinctNames(byListName(tasks))
-  return tasks.some((task) => !isDeleted(task) && doneStateOf(task).source === 'unclear')
-    ? lists.map((list) => ({ ...list, uncertain: true }))
-    : lists
+  const lists = listsOfTasks(tasks, report)
+  return isTrello ? boardsOf(lists) : withoutBins(withDistinctNames(lists), report)
 }
 
 function boardsOf(lists: readonly NestedList[]): readonly ImportedList[] {

@@ -1,10 +1,13 @@
 /** Reads the fields of an exported record, however the app spells their names: "list_id", "listId" and "List ID" are the same field. */
+import { isDoneHeader, isStatusHeader } from '../text/done-words.ts'
 import { ITEM_COLUMN } from './table-header.ts'
 
 /** A record's fields, keyed by normalized name: only lower-case letters and symbols remain. */
 export type Fields = ReadonlyMap<string, unknown>
 
 const TEXT = 'text title content cardname taskname itemname name summary displayname subject task item todo display description'.split(' ')
+/** Fields that hold the text of a record that has a done field and no other text. */
+const OTHER_TEXT = /(?:notes?|text|title|label|body|memo|comment|message|caption|entry|value|details?|desc)$/
 const ID = ['id', 'taskid', 'globaltaskid', 'cardid', 'gid', 'uuid', 'uid']
 /** Objects whose fields count as those of the record around them. */
 const WRAPPER = /^(?:data|models|attributes|fields|included|result)$/i
@@ -42,7 +45,13 @@ const hasOwnText = (record: Readonly<Record<string, unknown>>): boolean => TEXT.
 /** A record's text. A hand-written record may name the field in the user's language. */
 export function textOf(fields: Fields): string {
   const isText = (key: string): boolean => typeof fields.get(key) === 'string' && ITEM_COLUMN.test(key)
-  return textField(fields, TEXT) || textField(fields, [...fields.keys()].filter(isText))
+  const keys = [...fields.keys()]
+  const text = textField(fields, TEXT) || textField(fields, keys.filter(isText))
+  if (text !== '' || !keys.some((key) => isDoneHeader(key) && !isStatusHeader(key))) return text
+  return textField(
+    fields,
+    keys.filter((key) => typeof fields.get(key) === 'string' && OTHER_TEXT.test(key)),
+  )
 }
 
 export const idOf = (fields: Fields): string => idField(fields, ID)

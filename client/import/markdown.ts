@@ -5,15 +5,15 @@ import { readMark } from '../text/marks.ts'
 import { itemsOf } from '../text/pasted.ts'
 import type { NewItem } from '../view.ts'
 import { keyOf, type Fields } from './fields.ts'
+import { ENTRY, isEntry, struckText, withLeadingBoxes } from './line-states.ts'
 import { nameOf } from './record-lists.ts'
-import { doneStateOf } from './record-state.ts'
+import { doneStateOf, isDiscarded } from './record-state.ts'
 import { headingOf } from './sections.ts'
-import type { ImportedLine, ImportedList } from './types.ts'
+import type { ImportedLine, ImportedList, ReportUnread } from './types.ts'
 
 /** A setext heading: text underlined with = or -. */
 const UNDERLINED = /^(?![-*+>#|\s]|\d+[.)])(.+)\r?\n(?:(=+)|-+)[ \t]*$/gm
 const HEADING = /^ {0,3}(#{1,6})\s+(?=\S)/
-const ENTRY = /^\s*(?:[-*+]|\d+[.)])\s/
 const CODE = /^(```|~~~)[^\n]*\n([^]*?)^\1/gm
 const COMMENT = /^<!--[^]*?-->/gm
 /** A horizontal rule. */
@@ -24,8 +24,7 @@ const ESCAPED = /\\([!-/:-@[-`{-~])/g
 const FRONT_MATTER = /^\ufeff?---[ \t]*(?:\r\n|\r(?!\n)|\n)(?!- )[^]*?(?<=[\r\n])---[ \t]*(?:\r\n?|\n|$)/
 /** A YAML field. Its value may continue on indented lines. */
 const YAML_FIELD = /^([^\s:#][^:\n]*):(.*(?:\n[ \t].*)*)/gm
-/** Logseq writes a task's state before its text, and its properties below. */
-const LOGSEQ_STATE = /^(\s*- )(?:(DONE)|TODO|DOING|LATER|NOW) (?=\S)/gm
+/** Logseq writes a task's properties below it. */
 const LOGSEQ_PROPERTY = /^\s+[\w-]+:: .*$/gm
 /** Placeholder for a line break inside an item while lines are parsed. */
 const BREAK = '\ue000'
@@ -58,6 +57,7 @@ interface MarkdownPart {
 }
 
 interface ReadOptions {
+  readonly report: ReportUnread
   /** Removes inline formatting from a line. */
   readonly plain?: (text: string) => string
   /** Whether the document's title was found elsewhere, so that its first heading starts a section. */
@@ -68,11 +68,15 @@ interface ReadOptions {
  * If there are several top-level headings, each with list entries, each becomes its own list. Other headings below the title start
  * sections. In a document with entries, the surrounding prose is excluded by default.
  */
-export function listsInMarkdown(text: string): readonly ImportedList[] {
-  const task = taskInNote(text, '')
+export function listsInMarkdown(text: string, report: ReportUnread): readonly ImportedList[] {
+  if (isDiscarded(frontMatterOf(text))) {
+    report({ name: nameOf(frontMatterOf(text)), why: 'deleted' })
+    return []
+  }
+  const task = taskInNote(text, '', report)
   if (task !== null) return [{ name: '', lines: task }]
   const title = nameOf(frontMatterOf(text))
-  const lists = listsInBody(text)
+  const lists = listsInBody(text, report)
   if (title === '' || lists.length > 1) return lists
   // A note app's export also has notes that are only prose.
   const isProse = !hasBoxes(text) && !hasEntries(text)
@@ -83,19 +87,19 @@ export function listsInMarkdown(text: string): readonly ImportedList[] {
  * The lines of a note whose front matter has a done state: the task, then its checklist, with its other text excluded. Null for any other
  * note. `untitled`: the task's text if the front matter has no title.
  */
-export function taskInNote(text: string, untitled: string): readonly ImportedLine[] | null {
+export function taskInNote(text: string, untitled: string, report: ReportUnread = () => {}): readonly ImportedLine[] | null {
   const fields = frontMatterOf(text)
   const { done, source } = doneStateOf(fields)
   const title = nameOf(fields) || untitled
   // A status above a list describes the list.
-  if (title === '' || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) return null
+  if (title === '' || isDiscarded(fields) || !(source === 'flag' || (source === 'status' && !hasEntries(text)))) return null
   const hasChecklist = hasBoxes(text)
-  const body = listsInBody(text).flatMap(({ lines }) => lines)
+  const body = listsInBody(text, report).flatMap(({ lines }) => lines)
   return [{ text: title, done, excluded: false }, ...body.map((line) => ({ ...line, excluded: line.excluded || !hasChecklist }))]
 }
 
 /** The top-level fields of the front matter that have a scalar value. */
-function frontMatterOf(text: string): Fields {
+export function frontMatterOf(text: string): Fields {
   const fields = (FRONT_MATTER.exec(text)?.[0] ?? '').replaceAll(/\r\n?/g, '\n').matchAll(YAML_FIELD)
   return new Map(Array.from(fields, ([, name = '', value = '']) => [keyOf(name), scalarOf(value)]))
 }
@@ -107,7 +111,8 @@ function scalarOf(value: string): string {
   return /^".*"$/.test(line) ? line.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') : line
 }
 
-const listsInBody = (text: string): readonly ImportedList[] => listsInLines(text, { plain: withoutFormatting })
+const listsInBody = (text: string, report: ReportUnread): readonly ImportedList[] =>
+  listsInLines(text, { plain: withoutFormatting, report })
 
 const hasEntries = (text: string): boolean => linesIn(text.replace(FRONT_MATTER, '')).some((line) => ENTRY.test(line))
 export const hasBoxes = (text: string): boolean => linesIn(text).some(hasBox)
@@ -120,21 +125,23 @@ export function withoutFormatting(text: string): string {
   return plain.replaceAll(/[\ue100-\ue17f]/g, (character) => String.fromCharCode(character.charCodeAt(0) - ESCAPE_OFFSET))
 }
 
+/** Like `withoutFormatting`, but a table cell that is crossed out stays so. */
+export const plainCell = (cell: string): string => (struckText(cell) === null ? withoutFormatting(cell) : `~~${withoutFormatting(cell)}~~`)
+
 function linkOf(content: string, address: string): string {
   if (content === '') return address
   return /^https?:/.test(address) && address !== content ? `${content} (${address})` : content
 }
 
 /** Like `listsInMarkdown`, but leaves inline formatting to `options.plain`. */
-export function listsInLines(text: string, options: ReadOptions = {}): readonly ImportedList[] {
+export function listsInLines(text: string, options: ReadOptions): readonly ImportedList[] {
   const normalized = text
     .replace(FRONT_MATTER, '')
     .replaceAll(COMMENT, '')
     .replaceAll(CODE, (_, _fence, code: string) => code.replaceAll(/^[ \t]*(?=\S)/gm, CODE_PREFIX))
     .replaceAll(LOGSEQ_PROPERTY, '')
-    .replaceAll(LOGSEQ_STATE, (_, mark: string, done?: string) => `${mark}[${done === undefined ? ' ' : 'x'}] `)
     .replaceAll(UNDERLINED, (_, content: string, isFirst = '') => `${isFirst === '' ? '##' : '#'} ${content}`)
-  const parts = partsOf(linesIn(normalized).filter((line) => !RULE.test(line)))
+  const parts = partsOf(linesIn(withLeadingBoxes(normalized, options.report)).filter((line) => !RULE.test(line)))
   const starts = parts.flatMap(({ is, level }, at) => (is === 'heading' && level === 1 ? [at] : []))
   const sections = starts.map((from, nth) => parts.slice(from, starts[nth + 1]))
   const [first = 0] = starts
@@ -177,7 +184,7 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   for (const line of lines) {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
-    const is = heading !== null ? 'heading' : !isList || ENTRY.test(line) || (/^\S/.test(line) && hasBox(line)) ? 'entries' : 'words'
+    const is = heading !== null ? 'heading' : !isList || isEntry(line) ? 'entries' : 'words'
     // An indented line below an entry continues that entry.
     if (is === 'words' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
     else if (is !== 'heading' && last?.is === is) last.lines.push(line)

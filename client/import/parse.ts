@@ -7,15 +7,18 @@ import { copiesIn, isChat, itemsOf } from '../text/pasted.ts'
 import type { ListCopy } from '../view.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 import { listsInCalendar } from './calendar.ts'
+import { withoutBins } from './discarded.ts'
+import { readWithTables, type DocumentLists } from './document.ts'
 import { listsInRows } from './exported-rows.ts'
 import { listNameFromFile } from './file-names.ts'
 import { asLines, itemsAmong, type ImportedLine, type ImportedList, type ReportUnread } from './types.ts'
 import { detectFormat, type TextFormat } from './known-format.ts'
-import { hasBoxes, listsInMarkdown } from './markdown.ts'
-import { listsInPage, listsInXml, rowsInPage } from './markup.ts'
+import { withLeadingBoxes } from './line-states.ts'
+import { hasBoxes, listsInLines, listsInMarkdown, plainCell } from './markdown.ts'
+import { readPage, readXml } from './markup.ts'
 import { listsInRecords } from './records.ts'
 import { headingOf } from './sections.ts'
-import { hasNamedColumns, rowsOf, tableOf, nonEmptyRows, type Table } from './table.ts'
+import { hasNamedColumns, rowsOf, tableOf, type Table } from './table.ts'
 import { orgToMarkdown, convertTodoTxt } from './task-texts.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
@@ -26,7 +29,7 @@ export type FileContent =
   | { readonly is: 'table'; readonly table: Table }
   | { readonly is: 'unknown'; readonly format: TextFormat }
 
-type Lists = { readonly is: 'lists'; readonly lists: readonly ImportedList[]; readonly isSavedCopy?: true }
+type Lists = DocumentLists & { readonly is: 'lists'; readonly isSavedCopy?: true }
 
 const NAME_MAX = 200
 /** Includes .xlsx, because workbook sheets arrive here as tab-separated text. */
@@ -39,9 +42,10 @@ const MARKDOWN_NAME = /\.(?:md|markdown|mkd)$/i
  * Parses text for import into an existing list. `file`: the file name, or empty for pasted text. If the text has several lists, their names
  * become headings.
  */
-export function contentOf(file: string, text: string, _report: ReportUnread = () => {}): FileContent {
-  const read = readText(file, text)
+export function contentOf(file: string, text: string, report: ReportUnread = () => {}): FileContent {
+  const read = readText(file, text, report)
   if (read.is !== 'lists') return read
+  if (read.table !== undefined) return { is: 'table', table: read.table }
   const { lists } = read
   // A saved copy without sections gets none by default.
   const excluded = read.isSavedCopy === true && !lists.some(({ lines }) => hasHeadings(lines))
@@ -58,7 +62,7 @@ export function contentOf(file: string, text: string, _report: ReportUnread = ()
 
 /** Parses text for import as new lists. An unnamed list is named after the file. */
 export function listsIn(file: string, text: string): readonly (ListCopy & Pick<ImportedList, 'uncertain'>)[] {
-  const read = readText(file, text)
+  const read = readText(file, text, () => {})
   if (read.is === 'unknown') return []
   const lists =
     read.is === 'lists' ? read.lists : [{ name: '', lines: read.table.linesOf(read.table.likely), uncertain: read.table.uncertain }]
@@ -76,45 +80,54 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
   })
 }
 
-function readText(file: string, raw: string): Lists | Exclude<FileContent, { is: 'lines' }> {
+function readText(file: string, raw: string, report: ReportUnread): Lists | Exclude<FileContent, { is: 'lines' }> {
   // Check for saved copies first, because their items may resemble any other format.
   const copies = MARKDOWN_NAME.test(file) ? null : copiesIn(raw.replace(FENCE, '$1'))
   if (copies !== null) return { is: 'lists', lists: copies.map(({ name, items }) => ({ name, lines: asLines(items) })), isSavedCopy: true }
   const text = convertTodoTxt(file, raw.replace(FENCE, '$1'))
   const format = detectFormat(file, text)
-  const page = format === 'HTML' ? rowsInPage(text) : null
-  if (format !== null && page === null) {
-    const lists = listsInFormat(format, file, text.replace(/^\ufeff/, '')).filter(({ lines }) => lines.some(({ excluded }) => !excluded))
-    return lists.length === 0 ? { is: 'unknown', format } : { is: 'lists', lists }
+  if (format !== null) {
+    const read = readFormat(format, file, text.replace(/^\ufeff/, ''), report)
+    const hasItems = ({ lines }: ImportedList): boolean => lines.some(({ excluded }) => !excluded)
+    const lists = read.lists.filter(hasItems)
+    if (lists.length === 0) return { is: 'unknown', format }
+    for (const list of read.lists) if (!hasItems(list)) report({ name: list.name, why: 'unknown' })
+    return { is: 'lists', ...read, lists }
   }
-  const outline = orgToMarkdown(file, text)
-  if (outline !== null) return { is: 'lists', lists: listsInMarkdown(outline) }
-  const isTable = TABLE_NAME.test(file) || page !== null
-  const isLines = !isTable && (isChat(text) || (MARKDOWN_NAME.test(file) && hasBoxes(text)))
-  const rows = page !== null ? nonEmptyRows(page) : isLines ? null : rowsOf(text, isTable)
-  const exported = rows === null ? null : listsInRows(rows)
+  const outline = orgToMarkdown(file, text, report)
+  const markdown = { readLines: (lines: string) => listsInMarkdown(lines, report), plain: plainCell, report }
+  if (outline !== null) return { is: 'lists', ...(readWithTables(outline, markdown) ?? { lists: markdown.readLines(outline) }) }
+  const [isTable, isMarkdown, isWord] = [TABLE_NAME.test(file), MARKDOWN_NAME.test(file), /\.docx$/i.test(file)]
+  const document = isTable
+    ? null
+    : readWithTables(text, isWord ? { readLines: (lines) => listsInLines(lines, { report }), report } : markdown)
+  if (document !== null) return { is: 'lists', ...document }
+  const rows = !isTable && (isChat(text) || (isMarkdown && hasBoxes(text))) ? null : rowsOf(text, isTable)
+  const exported = rows === null ? null : listsInRows(rows, report)
   if (exported !== null) return { is: 'lists', lists: exported }
-  const table = rows === null ? null : tableOf(rows)
+  const table = rows === null ? null : tableOf(rows, report)
   if (table === null && (isTable || hasNamedColumns(rows ?? []))) return { is: 'lists', lists: [] }
   if (table !== null && (isTable || table.columns.length > 1 || table.likelyBoxes !== null)) return { is: 'table', table }
-  return { is: 'lists', lists: MARKDOWN_NAME.test(file) ? listsInMarkdown(text) : listsInLines(text) }
+  return { is: 'lists', lists: isMarkdown ? markdown.readLines(text) : listsInPlainText(withLeadingBoxes(text, report), isWord) }
 }
 
-function listsInFormat(format: TextFormat, file: string, text: string): readonly ImportedList[] {
-  if (format === 'JSON') return listsInRecords(text, listNameFromFile(file))
-  if (format === 'iCalendar') return listsInCalendar(text)
-  if (format === 'HTML') return listsInPage(text)
-  return format === 'XML' ? listsInXml(text) : []
+function readFormat(format: TextFormat, file: string, text: string, report: ReportUnread): DocumentLists {
+  if (format === 'JSON') return { lists: withoutBins(listsInRecords(text, listNameFromFile(file), report), report) }
+  if (format === 'iCalendar') return { lists: withoutBins(listsInCalendar(text, report), report) }
+  if (format === 'HTML') return readPage(text, report)
+  return format === 'XML' ? readXml(text, report) : { lists: [] }
 }
 
-function listsInLines(raw: string): readonly ImportedList[] {
+/** `marksTitle`: a single hash sign is used only for the document's title. */
+function listsInPlainText(raw: string, marksTitle: boolean): readonly ImportedList[] {
   const text = withoutDeletedMessages(raw)
   const [first = '', ...others] = linesIn(text)
     .map(cleanLine)
     .filter((line) => line !== '')
   const lines = asLines(itemsOf(text))
   const [title, ...rest] = lines
-  if (title === undefined || !isListName(first, others)) return [{ name: '', lines }]
+  const isTitle = marksTitle && first.startsWith('# ') && rest.length > 0 && !others.some((line) => line.startsWith('# '))
+  if (title === undefined || !(isTitle || isListName(first, others))) return [{ name: '', lines }]
   return [{ name: parseHeading(first) ?? first.replace(/[:：]$/, ''), lines: [{ ...title, excluded: true }, ...rest] }]
 }
 

@@ -1,10 +1,11 @@
 /** Turns task records into lists: orders them, puts subtasks below their tasks, and groups them by list and section. */
 import { clean, cleanLine } from '../text/clean.ts'
 import { hasHeadings } from '../text/heading.ts'
+import { remainingTasks } from './discarded.ts'
 import { fieldsOf, idField, idOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
-import { doneStateOf, isDeleted } from './record-state.ts'
+import { doneStateOf, isDeleted, isRecurring } from './record-state.ts'
 import { groupBySection, headingOf, isSectionName, sectionTitle } from './sections.ts'
-import { asLines, inOrder, type ImportedLine, type ImportedList, type Task } from './types.ts'
+import { asLines, type ImportedLine, type ImportedList, type ReportUnread, type Task } from './types.ts'
 
 /** `folder`: the name of the folder, board or project around the list, or empty. */
 export interface NestedList extends ImportedList {
@@ -23,7 +24,6 @@ export const POSITION = ['position', 'pos', 'childorder', 'itemorder', 'order', 
 /** Fields that hold nested subtasks. */
 export const SUBTASKS = ['subtasks', 'checklistitems', 'checkitems', 'checklist', 'steps', 'children', 'subitems', 'items', 'tasks']
 const PARENT = ['parent', 'parentid', 'parenttaskid', 'parentglobaltaskid']
-const REPEATS = ['repeat', 'recur', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
 const LOOKS_LIKE_ID = /^(?:-?\d+|(?=.*\d)[\w=-]{16,})$/
 
 export const nameOf = (fields: Fields): string => cleanLine(textField(fields, ['title', 'name', 'displayname', 'listname']))
@@ -40,6 +40,13 @@ export function byListName(records: readonly Fields[]): readonly NestedList[] {
   return byList([...lists.values()], records, (fields) => listOf(fields).id)
 }
 
+/** Like `byListName`, for a format other than JSON. Reports the discarded tasks, and marks the lists as uncertain if a status is unknown. */
+export function listsOfTasks(records: readonly Fields[], report: ReportUnread): readonly NestedList[] {
+  for (const fields of records.filter(isDeleted)) report({ name: cleanLine(textOf(fields)), why: 'deleted' })
+  const uncertain = records.some((fields) => doneStateOf(fields).source === 'unclear' && !isDeleted(fields))
+  return byListName(records).map((list) => ({ ...list, ...(uncertain && { uncertain }) }))
+}
+
 /** Joins tasks to lists by id. Tasks without a known list form a last list that has no name. */
 export function byList(
   lists: readonly ExportedList[],
@@ -49,7 +56,8 @@ export function byList(
   const all = [...lists.filter(({ id }) => id !== ''), { id: '', name: '', folder: '', isDeleted: false }]
   const tasksByList = new Map(all.map(({ id }): [string, Task[]] => [id, []]))
   const listOf = new Map<string, string>()
-  for (const task of inOrder(records.flatMap((fields, at) => tasksOf(fields, listIdOf(fields), `#${at}`)))) {
+  const tasks = records.flatMap((fields, at) => tasksOf(fields, listIdOf(fields), `#${at}`))
+  for (const task of remainingTasks(tasks, records.filter(isDeleted).map(idOf))) {
     // In some apps a subtask has no list id, so it inherits its parent's.
     const list = task.list || (listOf.get(task.parent) ?? '')
     listOf.set(task.id, list)
@@ -89,7 +97,13 @@ function sectionOf(fields: Fields, list: string): string {
 export function asOneBoard(lists: readonly NestedList[], name: string): NestedList {
   const cardsOf = ({ lines }: NestedList): readonly ImportedLine[] => lines.filter(({ heading }) => heading !== true)
   const sections = lists.flatMap((list) => (list.name === '' ? [] : [...asLines([headingOf(list.name)]), ...cardsOf(list)]))
-  return { name, folder: '', lines: [...lists.filter((list) => list.name === '').flatMap(cardsOf), ...sections] }
+  const uncertain = lists.some((list) => list.uncertain === true)
+  return {
+    name,
+    folder: '',
+    ...(uncertain && { uncertain }),
+    lines: [...lists.filter((list) => list.name === '').flatMap(cardsOf), ...sections],
+  }
 }
 
 /** Puts the folder's name before a list's name if a list in another folder has the same name. */
@@ -117,7 +131,7 @@ function tasksOf(fields: Fields, list: string, path: string, parent?: string): r
     done: doneStateOf(fields).done,
     section: sectionOf(fields, list),
     ...(isHeading && headingOf(text)),
-    repeats: REPEATS.some((name) => !/^(?:|0|false|null|undefined|none)$/i.test(String(fields.get(name)))),
+    repeats: isRecurring(fields),
   }
   const steps = SUBTASKS.flatMap((name) => valuesIn(fields.get(name)) ?? [])
   return [task, ...steps.flatMap((step, at) => tasksOf(fieldsOf(step), list, `${path}.${at}`, task.id))]

@@ -1,5 +1,6 @@
 /** Decides from a record's fields whether its task is done or deleted. */
 import { DONE_VALUE, isDate, isDoneHeader, isPlaceholderDate, isStatusHeader, OPEN_VALUE } from '../text/done-words.ts'
+import { isBinName, isDiscardedWord } from './discarded.ts'
 import { fieldsOf, idField, isRecord, type Fields } from './fields.ts'
 
 /** `none`: the record has no field for the state. `unclear`: it has a status whose meaning is unknown, so `done` is a guess. */
@@ -13,9 +14,8 @@ const PRECEDENCE: readonly DoneState['source'][] = ['flag', 'status', 'progress'
 const FLAG = /^(?:duecomplete|isclosed|(?:is)?crossed(?:off|out)?)$/
 const PROGRESS = /^(?:progress|percent(?:complete|done))$/
 const DONE_DATE = /^(?:(?:done|complet(?:ed|ion)|finished|closed)(?:at|on|date|time|datetime|timestamp)|date(?:completed|done|closed))$/
-/** `closed` means archived on a board. */
-const DELETED = ['deleted', 'isdeleted', 'istrashed', 'trashed', 'closed', 'archived', 'canceled', 'cancelled']
-const DELETION_DATE = ['deleted', 'deletedat', 'deletedtime', 'deletiondate', 'datedeleted', 'trashedat', 'datetrashed']
+const DELETION_DATE = /^(?:(?:delet(?:ed|ion)|trashed|archived|cancell?ed)(?:at|on|time|date)|date(?:deleted|trashed|cancell?ed))$/
+const REPEATS = ['repeat', 'recur', 'recurrence', 'repeating', 'isrecurring', 'taskrecurrenceid']
 /** Unix time in seconds or a smaller unit, or an ISO 8601 date without separators. */
 const TIMESTAMP = /^(?:[1-9]\d{8,}(?:\.\d+)?|2\d{7}(?:T\d{6}Z?)?)$/
 
@@ -37,11 +37,28 @@ function readDoneState(fields: Fields): DoneState {
   return { done, source: isUnclear && source !== 'flag' ? 'unclear' : (source ?? 'none') }
 }
 
-/** TickTick uses status -1 for abandoned tasks. */
+/** `closed` means archived on a board, and TickTick uses status -1 for abandoned tasks. */
 export const isDeleted = (fields: Fields): boolean =>
-  DELETED.some((name) => /^(?:true|yes|1)$/i.test(valueOf(fields.get(name)))) ||
-  DELETION_DATE.some((name) => isTime(valueOf(fields.get(name)))) ||
-  /^(?:deleted|cancell?ed|-1)$/i.test(valueOf(fields.get('status')))
+  isDiscarded(fields) || /^(?:true|yes|1)$/i.test(valueOf(fields.get('closed'))) || valueOf(fields.get('status')) === '-1'
+
+/** Whether a record or table row says in words that it is cancelled, archived or in the bin. */
+export function isDiscarded(fields: Fields): boolean {
+  // Note apps archive what the user wants to keep.
+  const isNote = fields.has('listcontent') || fields.has('textcontent')
+  for (const [name, field] of fields) {
+    const value = valueOf(field)
+    if (value === '' || (isNote && name === 'isarchived')) continue
+    if (name === 'folder' || name === 'foldername') {
+      if (isBinName(value)) return true
+    } else if (isDoneHeader(name) || name === 'resolution') {
+      if (isDiscardedWord(value)) return true
+    } else if ((DELETION_DATE.test(name) || isDiscardedWord(name)) && (DONE_VALUE.test(value) || isTime(value))) return true
+  }
+  return false
+}
+
+export const isRecurring = (fields: Fields): boolean =>
+  REPEATS.some((name) => !/^(?:|0|false|null|undefined|none|no|never)$/i.test(String(fields.get(name))))
 
 /** What one field says about the state. Null if it is another kind of field. */
 function stateIn(name: string, field: unknown): DoneState | null {

@@ -2,8 +2,12 @@
  * Finds the lists in JSON that another app exported. A record that contains tasks is a list, at any depth. Containers and metadata are
  * never items, and a list is marked as uncertain if the file gives too little evidence for its items or ticks.
  */
+import { cleanLine, linesIn } from '../text/clean.ts'
 import { itemsOf } from '../text/pasted.ts'
+import type { NewItem } from '../view.ts'
+import { isBinName } from './discarded.ts'
 import { entriesOf, fieldsOf, idField, idOf, isRecord, keyOf, textField, textOf, valuesIn, type Fields } from './fields.ts'
+import { isEntry, withLeadingBoxes } from './line-states.ts'
 import {
   asOneBoard,
   byList,
@@ -16,7 +20,9 @@ import {
   type NestedList,
 } from './record-lists.ts'
 import { doneStateOf, isDeleted } from './record-state.ts'
-import { asLines, type ImportedList } from './types.ts'
+import { PLAIN_FIELD, hasDoneField, unrelatedTables, withCatalogNames, withTablesAsFields } from './record-tables.ts'
+import { asLines, type ImportedList, type ReportUnread } from './types.ts'
+import { unreadRecords } from './unread-records.ts'
 
 /** A field that holds several records. `label` is its name as written, and `key` its normalized name. */
 interface Collection {
@@ -43,6 +49,7 @@ interface Scope {
   readonly ids: ReadonlySet<string>
   /** Tasks that an enclosing record holds. Boards repeat them in their columns. */
   readonly taken: ReadonlySet<string>
+  readonly report: ReportUnread
 }
 
 /** Names of collections that hold nothing but tasks. */
@@ -61,20 +68,20 @@ const OTHER_TYPE =
   /^(?:label|tag|user|filter|view|attachment|setting|comment|reward|bucket|project|list|folder|board|tasks#task(?:s|list))$/i
 /** Fields that, in a record with an id and no done state, describe a filter, user, file, label or project. */
 const OTHER_FIELDS = ['filters', 'filter', 'query', 'email', 'username', 'mimetype', 'filename', 'color', 'hexcolor']
-/** Fields that a hand-written item may have. Any other field may be a done state under an unknown name. */
-const PLAIN_FIELD = /^(?:id|type|text|title|name|content|task|item|todo|description|notes?|amount|quantity|qty|unit|due(?:date)?|list)$/
 const TASK_REFERENCE = ['taskid', 'cardid', 'idcard', 'itemid']
 const CHECKLIST_REFERENCE = ['checklistid', 'tasklistid']
 
 /** The lists in a JSON text. Returns none if the JSON is invalid. `fileName` has no extension, and may say what an array holds. */
-export function listsInRecords(json: string, fileName = ''): readonly ImportedList[] {
+export function listsInRecords(json: string, fileName = '', report: ReportUnread = () => {}): readonly ImportedList[] {
   try {
-    const value = JSON.parse(json) as unknown
+    const value = withTablesAsFields(JSON.parse(json))
     const ids = new Set(Array.from(json.matchAll(/"(?:_?id|uuid)"\s*:\s*"([^"]+)"/g), ([, id = '']) => id))
-    const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set() }
+    const scope: Scope = { name: '', folder: '', isGuessed: false, ids, taken: new Set(), report }
     const root = collectionOf(Array.isArray(value) && holdsOtherRecords(keyOf(fileName)) ? fileName : 'data', value, scope)
     const lists = root === null ? listsInRecord(value, scope) : listsInCollection(root, [], scope)
-    return withDistinctNames(lists.length === 0 ? asSingleTask(fieldsOf(value)) : lists)
+    const named = withDistinctNames(lists.length === 0 ? asSingleTask(fieldsOf(value)) : lists)
+    for (const unread of unreadRecords(value, named, (fields) => textsIn(fields) !== null || noteIn(fields) !== null)) report(unread)
+    return named
   } catch {
     return []
   }
@@ -109,19 +116,23 @@ function listsInRecord(value: unknown, outer: Scope, label = ''): readonly Neste
   if (isDeleted(fields)) return []
   const name = nameOf(fields) || label
   const scope = name === '' ? outer : { ...outer, name, folder: outer.name }
+  const itemsIn = (text: string): readonly NewItem[] => itemsOf(withLeadingBoxes(text, scope.report))
   const texts = textsIn(fields)
-  if (texts !== null) return [{ name, folder: scope.folder, lines: asLines(texts.flatMap(itemsOf)) }]
+  if (texts !== null) return [{ name, folder: scope.folder, lines: asLines(texts.flatMap(itemsIn)) }]
+  const note = noteIn(fields)
+  if (note !== null) return [{ name: note.name, folder: outer.name, lines: asLines(itemsIn(note.text)) }]
   const entries = entriesOf(value)
   const parts = entries
-    .filter(([key]) => !METADATA.test(keyOf(key)))
+    .filter(([key, field]) => !isBinName(key) && (!METADATA.test(keyOf(key)) || holdsListNotes(key, field, fields)))
     .map(([key, field]) => ({ key, field, collection: collectionOf(key, field, scope) }))
-  const collections = parts.flatMap(({ collection }) => collection ?? [])
+  const collections = withoutUnrelated(parts.flatMap(({ collection }) => collection ?? []))
   const main = CONTENTS.flatMap((key) => collections.filter((one) => one.key === key)).find(hasTexts)
   const others = collections.filter((one) => one !== main && !(main !== undefined && belongsToTasks(one)))
   const inner = { ...scope, taken: new Set([...scope.taken, ...(main?.records.filter(idOf).map(identityOf) ?? [])]) }
   // A hand-written file may map list names to arrays.
   const isMap = entries.every(([, field]) => Array.isArray(field)) && !main?.values.some(isRecord)
-  const below = others.map((one) => listsInOther(one, inner, isMap))
+  const containers = main === undefined ? collections.filter((one) => CONTAINERS.test(one.key) && !belongsToTasks(one)) : []
+  const below = others.map((one) => listsInOther(one, containers, inner, isMap))
   const objects = parts.flatMap(({ key, field, collection }) => {
     if (collection !== null || !isRecord(field)) return []
     const isKnown = CONTENTS.includes(keyOf(key)) || CONTAINERS.test(keyOf(key))
@@ -131,6 +142,35 @@ function listsInRecord(value: unknown, outer: Scope, label = ''): readonly Neste
   const unread = others.filter((one, at) => below[at]!.length === 0 && !CONTAINERS.test(one.key)).flatMap(({ values }) => values)
   const unreadCount = unread.filter((one) => textOf(fieldsOf(one)) !== '').length
   return unreadCount > lists.reduce((sum, { lines }) => sum + lines.length, 0) ? lists.map(asUncertain) : lists
+}
+
+/** Leaves out the tables of a backup that hold neither tasks nor their lists or subtasks. */
+function withoutUnrelated(collections: readonly Collection[]): readonly Collection[] {
+  const holdsLists = (fields: Fields): boolean =>
+    isEmptyList(fields) ||
+    noteIn(fields) !== null ||
+    [...fields.values()].some((field) => hasDoneField({ records: (valuesIn(field) ?? []).map(fieldsOf) }))
+  const tables = collections.filter((one) => !CONTAINERS.test(one.key) && !belongsToTasks(one))
+  const unrelated = unrelatedTables(tables, (key) => CONTENTS.includes(key) || TASKS_SUFFIX.test(key)).filter(
+    ({ key, records }) => !TASKS.includes(key) && !records.some(holdsLists),
+  )
+  const dropped = new Set(unrelated)
+  return collections.filter((one) => !dropped.has(one)).map((one) => ({ ...one, records: withCatalogNames(one, unrelated) }))
+}
+
+/** Notes are usually remarks on the tasks beside them. They are read if they have a done field, or are lists and stand alone. */
+function holdsListNotes(label: string, field: unknown, parent: Fields): boolean {
+  const records = keyOf(label) === 'notes' ? (valuesIn(field) ?? []).map(fieldsOf) : []
+  return hasDoneField({ records }) || (!CONTENTS.some((key) => parent.has(key)) && records.some((fields) => noteIn(fields) !== null))
+}
+
+/** The name and text of a note that has several entries. Without a title, its first line may name it. Null for any other record. */
+function noteIn(fields: Fields): { readonly name: string; readonly text: string } | null {
+  const text = idField(fields, ['content', 'text', 'body'])
+  const lines = linesIn(text)
+  if (lines.length < 2 || lines.filter(isEntry).length < 2 || hasState(fields) || isEmptyList(fields)) return null
+  if (nameOf(fields) !== '' || isEntry(lines[0]!)) return { name: nameOf(fields), text }
+  return { name: cleanLine(lines[0]!.replace(/^#+ /, '')), text: lines.slice(1).join('\n') }
 }
 
 /** The texts of a chat export or a Google Keep note (whose `tasks` are only reminders). Null for any other record. */
@@ -143,7 +183,7 @@ function textsIn(fields: Fields): readonly string[] | null {
 }
 
 /** The lists in a collection beside the main one. Its members are tasks only if its name or their done states say so. */
-function listsInOther(collection: Collection, scope: Scope, isMap: boolean): readonly NestedList[] {
+function listsInOther(collection: Collection, containers: readonly Collection[], scope: Scope, isMap: boolean): readonly NestedList[] {
   const { key, label, values, records } = collection
   if (CONTAINERS.test(key)) {
     const folderOf = folderLookup(records)
@@ -151,7 +191,7 @@ function listsInOther(collection: Collection, scope: Scope, isMap: boolean): rea
   }
   if (isMap || TASKS_SUFFIX.test(key) || records.some(hasKnownState)) {
     const name = scope.name !== '' && scope.taken.size === 0 && !isMap ? scope.name : label
-    return listsInCollection(collection, [], { ...scope, name, folder: name === label ? scope.name : scope.folder })
+    return listsInCollection(collection, containers, { ...scope, name, folder: name === label ? scope.name : scope.folder })
   }
   return values.flatMap((one) => listsInRecord(one, { ...scope, isGuessed: true }))
 }
@@ -189,6 +229,7 @@ const asUncertain = (list: NestedList): NestedList => ({ ...list, uncertain: tru
 
 /** A project may have a done state, too. Unlike a task with subtasks, it calls its contents tasks. */
 function mayBeList(fields: Fields, isAmongTasks: boolean): boolean {
+  if (!isAmongTasks && noteIn(fields) !== null) return true
   if (![...fields.values()].some((field) => typeof field === 'object' && field !== null)) return fields.has('textcontent')
   if (!hasState(fields)) return true
   return !isAmongTasks && [...fields.keys()].some((key) => TASKS.includes(key) || CONTAINERS.test(key))
@@ -260,7 +301,7 @@ function joinToLists(tasks: readonly Fields[], siblings: readonly Collection[]):
 
 /** The id of the list, project or other container that a task refers to, directly or in a nested record. */
 function referenceTo(kind: string, task: Fields): string {
-  const names = [`id${kind}`, `${kind}id`, kind]
+  const names = [`id${kind}`, `${kind}id`, kind, ...[...task.keys()].filter((key) => key.endsWith(`${kind}id`))]
   const nested = (): readonly string[] => [...task.values()].flat().map((field) => idField(fieldsOf(field), names))
   return idField(task, names) || idOf(fieldsOf(task.get(kind))) || (nested().find((id) => id !== '') ?? '')
 }

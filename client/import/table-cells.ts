@@ -37,3 +37,6 @@ export const isBlank = (cell: string): boolean => /^(?:[-–—]*|n\/a)$/i.test(
 
 /** Whether a column of this name holds the done state or the day of completion. */
 export const isDoneName = (name: string): boolean => isDoneHeader(name) || COMPLETION_DATE.test(name)
+
+/** Whether the text ends like a sentence of several words, or like a label, or is longer than items usually are. */
+export const isProse = (text: string): boolean => /^(?:\S+\s+){3}.*[.!?؟]$|[。:：]$|^.{100}/su.test(text)

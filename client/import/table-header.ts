@@ -109,7 +109,7 @@ function isState(rows: Rows, cell: string, column: number): boolean {
 /** Whether the row has a word above a column of numbers or of yes/no values. */
 function differsFromRowsBelow(rows: Rows, at: number): boolean {
   const [row = [], ...below] = rows.slice(at)
-  if (below.length === 0 || row.some(isNumber)) return false
+  if (below.length === 0 || row.some((cell) => isNumber(cell) || /^[☐☑]$/.test(cell))) return false
   return row.some((cell, column) => {
     const under = filled(below.map((other) => other[column] ?? ''))
     return cell !== '' && ((under.length > 0 && under.every(isNumber)) || (under.every(isBox) && !isBox(cell)))

@@ -18,7 +18,7 @@ export interface TickGuess {
 export function guessTicks(columns: readonly TableColumn[], body: readonly (readonly string[])[]): TickGuess {
   const candidates = columns.filter(canBeDoneColumn).map(asDoneColumn)
   const hasTicks = (column: DoneColumn): boolean => body.some(column.isTicked)
-  const named = candidates.filter(isLikelyDoneColumn)
+  const named = candidates.filter(candidates.some(isLikelyDoneColumn) ? isLikelyDoneColumn : startsWithBoxes)
   // A date only implies that the item is done, so any column that states it wins, even if it says "no" throughout.
   const explicit = named.filter((column) => !holdsDates(column)).toSorted((a, b) => Number(isStatus(a)) - Number(isStatus(b)))
   const rivals = explicit.length > 0 ? explicit : named
@@ -37,6 +37,8 @@ export function guessTicks(columns: readonly TableColumn[], body: readonly (read
   return { candidates, likely, uncertain: isDisputed || columns.some(mayBeMissed) }
 }
 
+/** Boxes at the start of each row make a checklist, whatever stands above them. */
+const startsWithBoxes = ({ index, cells }: TableColumn): boolean => index === 0 && cells.every((cell) => /^[☐☑]$/.test(cell))
 const isMissing = (cell: string): boolean => isBlank(cell) || isPlaceholderDate(cell)
 const isStatus = ({ name }: TableColumn): boolean => isStatusHeader(bareName(name))
 

@@ -3,15 +3,22 @@ import Papa from 'papaparse'
 import { clean, cleanLine } from '../text/clean.ts'
 import { DONE_COLUMN } from '../text/done-words.ts'
 import { parseHeading } from '../text/heading.ts'
+import { readMark } from '../text/marks.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
+import { currentOccurrences } from './discarded.ts'
+import type { Fields } from './fields.ts'
+import { struckText, withBoxFirst } from './line-states.ts'
+import { isRecurring } from './record-state.ts'
 import { groupBySection, headingOf } from './sections.ts'
-import { isBlank, type Rows, type TableColumn } from './table-cells.ts'
-import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findHeader, findNamedHeader, roleOf } from './table-header.ts'
+import { isBlank, isProse, type Rows, type TableColumn } from './table-cells.ts'
+import { HEADER_SEARCH_ROWS, ITEM_COLUMN, findNamedHeader, roleOf } from './table-header.ts'
 import { guessItems } from './table-items.ts'
+import { filledCount, partsOf } from './table-parts.ts'
 import { guessSections, sectionsIn } from './table-sections.ts'
+import { isHeadingRow } from './table-shapes.ts'
 import { guessTicks } from './table-ticks.ts'
 import { hasDoubtfulTotal, isTotalRow, totalsIn } from './table-totals.ts'
-import { asLines, type ImportedLine } from './types.ts'
+import { asLines, type ImportedLine, type ReportUnread } from './types.ts'
 
 const IN_AND_OUT = textsOf('inAndOut')
 
@@ -40,8 +47,6 @@ export interface Table {
 const SEPARATOR_HINT = /^\ufeff?sep=(.)(?:\r\n?|\n)/i
 const SEPARATORS = ['\t', ';', '|', ',']
 const ROWS_TRIED = 50
-/** Ends like a sentence of several words, or like a label, or is longer than items usually are. */
-const PROSE = /^(?:\S+\s+){3}.*[.!?؟]$|[。:：]$|^.{100}/su
 /** Starts the notes below a table. */
 const NOTES_LABEL = /^(?:notes?|notiz(?:en)?|hinweise?|anmerkung(?:en)?|notas?|remarques?|備考|メモ|注|ملاحظ(?:ة|ات)) ?[:：]/iu
 /** A bullet or number that precedes a list item. */
@@ -115,26 +120,22 @@ function detectSeparator(text: string, candidates: readonly string[]): string | 
 }
 
 /** Guesses the header, item column and done column. Null if no column holds items. */
-export function tableOf(rows: Rows): Table | null {
-  const headerAt = findHeader(rows)
-  const header = rows[headerAt] ?? []
-  const below = rows.slice(headerAt + 1)
-  // Printed tables and tables with sections repeat their header.
-  const isHeaderAgain = (row: readonly string[]): boolean => headerAt >= 0 && header.every((name, at) => name === (row[at] ?? ''))
-  const body = below.filter((row) => !isHeaderAgain(row) && !isTotalRow(row))
+export function tableOf(source: Rows, report: ReportUnread = () => {}): Table | null {
+  const { title, header, below, discarded, isHeaderAgain, isStruck, recordOf, hasDoubtfulShape } = partsOf(source)
+  const body = below.filter((row) => !isHeaderAgain(row) && !isTotalRow(row) && !isHeadingRow(row))
   const columns = columnsOf(header, body)
   const ticks = guessTicks(columns, body)
   const others = columns.filter(({ index }) => index !== ticks.likely?.index)
   const items = guessItems(others, body, columns.length)
+  for (const row of discarded) report({ name: row[items?.likely.index ?? 0] ?? '', why: 'deleted' })
   if (items === null) return null
   const shown = others.filter(({ cells }) => cells.length > 0)
   const label = ({ name, index }: TableColumn): string => name || IN_AND_OUT.columnNumber(index + 1)
   const likelyBoxes = ticks.likely === null ? null : ticks.candidates.indexOf(ticks.likely)
   const sections = guessSections(shown.filter((column) => column !== items.likely))
   const hasItemHeader = ['item', 'kind'].includes(roleOf(items.likely.name))
-  const isProse = items.likely.cells.filter((cell) => PROSE.test(cell)).length * 2 >= items.likely.cells.length
-  const title = rows.slice(0, Math.max(headerAt, 0))
-  const hasDoubtfulRows = hasDoubtfulTop(rows, headerAt) || hasDoubtfulTotal(below, items.likely.index)
+  const holdsProse = items.likely.cells.filter(isProse).length * 2 >= items.likely.cells.length
+  const hasDoubtfulRows = hasDoubtfulShape || hasDoubtfulTotal(below, items.likely.index)
   return {
     columns: shown.map(label),
     likely: shown.indexOf(items.likely),
@@ -142,30 +143,56 @@ export function tableOf(rows: Rows): Table | null {
     likelyBoxes,
     sections: sections.candidates.map(label),
     likelySections: sections.likely,
-    uncertain: items.uncertain || ticks.uncertain || hasDoubtfulRows || (isProse && !hasItemHeader && ticks.likely === null),
+    uncertain: items.uncertain || ticks.uncertain || hasDoubtfulRows || (holdsProse && !hasItemHeader && ticks.likely === null),
     hasItemHeader,
-    isProse,
+    isProse: holdsProse,
     linesOf: (at, from = likelyBoxes, groupedBy = sections.likely) => {
       const column = shown[at]!.index
       const done = from === null ? undefined : ticks.candidates[from]
       const totals = totalsIn(below, column)
       const notes = footnotesIn(below, totals)
       const titles = [...title.map(titleOf), header[column] ?? ''].map((text) => ({ text, done: false, excluded: true }))
-      const lines = below.map((row, line): ImportedLine => {
+      const all = below.map((row, line): ImportedLine => {
         const text = isBlank(row[column] ?? '') ? '' : row[column]!
         if (totals.has(line)) return { text, done: false, excluded: true, kind: 'total' }
         if (notes.has(line)) return { text, done: false, excluded: true, kind: 'note' }
         if (isHeaderAgain(row)) return { text, done: false, excluded: true }
+        if (isHeadingRow(row)) return { ...headingOf(parseHeading(row.join('')) ?? titleOf(row)), excluded: groupedBy !== null }
+        const isDone = done !== undefined && (row[done.index] ?? '') !== '' ? done.isTicked(row) : isStruck(row, column)
         const heading = sections.likely === null && groupedBy === null && filledCount(row) === 1 ? parseHeading(text) : null
-        return { ...(heading === null ? { text, done: done?.isTicked(row) === true } : headingOf(heading)), excluded: false }
+        return { ...(heading === null ? { text, done: isDone } : headingOf(heading)), excluded: false }
       })
+      const lines = withoutPastOccurrences(all, below.map(recordOf))
       const sectionColumn = groupedBy === null ? undefined : sections.candidates[groupedBy]
       const isGrouped = sectionColumn !== undefined && sectionColumn.index !== column
-      return [...titles, ...(isGrouped ? inSections(lines, sectionsIn(below, sectionColumn, column)) : lines)].filter(
-        ({ text }) => text !== '',
-      )
+      return [...titles, ...(isGrouped ? inSections(lines, sectionsIn(below, sectionColumn, column)) : lines)]
+        .flatMap(itemsInCell)
+        .filter(({ text }) => text !== '')
     },
   }
+}
+
+/** Empties the lines of a recurring task's completed copies. `records` has one entry per line. */
+function withoutPastOccurrences(lines: readonly ImportedLine[], records: readonly Fields[]): readonly ImportedLine[] {
+  if (!records.some(isRecurring)) return lines
+  const kept = currentOccurrences(lines.map((line, at) => ({ ...line, repeats: isRecurring(records[at]!) })))
+  return lines.map((line, at) => (kept.has(at) ? line : { ...line, text: '' }))
+}
+
+/** A cell that starts with a checkbox or bullet has an item for each line that does. */
+function itemsInCell(line: ImportedLine): readonly ImportedLine[] {
+  if (line.excluded || line.heading === true) return [line]
+  const items: ImportedLine[] = []
+  for (const text of line.text.split('\n')) {
+    const mark = readMark(withBoxFirst(text) ?? text)
+    const last = items.at(-1)
+    if (mark?.isSure === true && mark.text !== '') {
+      const struck = struckText(mark.text)
+      items.push({ ...line, text: clean(struck ?? mark.text), done: line.done || (mark.done ?? struck !== null) })
+    } else if (last === undefined) return [line]
+    else items[items.length - 1] = { ...last, text: `${last.text}\n${text}` }
+  }
+  return items
 }
 
 /** Groups the items by `sections`, which has one entry per line. Excluded lines go last. */
@@ -186,16 +213,6 @@ function columnsOf(header: readonly string[], body: Rows): readonly TableColumn[
 /** A title is in the row's first cell, which may not be in the chosen column. */
 const titleOf = (row: readonly string[]): string => (row.find((cell) => cell !== '') ?? '').replace(/^#+ /, '')
 
-const filledCount = (row: readonly string[]): number => row.filter((cell) => cell !== '').length
-
-/** Whether the rows above the header may be items, or the first row of a table without a header may be its title. */
-function hasDoubtfulTop(rows: Rows, headerAt: number): boolean {
-  const [first = [], ...others] = rows
-  if (headerAt < 0) return filledCount(first) === 1 && others.filter((row) => filledCount(row) > 1).length * 2 > others.length
-  const fullRows = rows.slice(0, headerAt).filter((row) => filledCount(row) >= filledCount(rows[headerAt] ?? []))
-  return fullRows.length > 2 || headerAt * 2 > rows.length
-}
-
 /** Indexes of the notes among the last rows of one cell each: those from a label such as "Notes:" on, and sentences after a total. */
 function footnotesIn(body: Rows, totals: ReadonlySet<number>): ReadonlySet<number> {
   const notes = new Set<number>()
@@ -203,7 +220,7 @@ function footnotesIn(body: Rows, totals: ReadonlySet<number>): ReadonlySet<numbe
   let isLabelled = false
   for (const [at, text] of body.slice(start).map(titleOf).entries()) {
     isLabelled ||= start > 0 && NOTES_LABEL.test(text)
-    if (isLabelled || (totals.has(start - 1) && (PROSE.test(text) || text.startsWith('*')))) notes.add(start + at)
+    if (isLabelled || (totals.has(start - 1) && (isProse(text) || text.startsWith('*')))) notes.add(start + at)
   }
   return notes
 }

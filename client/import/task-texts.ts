@@ -1,4 +1,7 @@
 /** Converts todo.txt and Org mode files into ordinary checkbox lists. */
+import { currentOccurrences, isDiscardedWord } from './discarded.ts'
+import { OPEN_KEYWORDS } from './line-states.ts'
+import type { ReportUnread } from './types.ts'
 
 /** todo.txt puts "x 2026-01-02 2026-01-01 " or "(A) 2026-01-01 " before a task's text, and " +project @place due:2026-01-03" after it. */
 const TODO_PREFIX = /^(x )?((?:\d{4}-\d\d-\d\d |\([A-Z]\) )*)(?=\S)/
@@ -20,9 +23,15 @@ const LINES_TRIED = 200
 /** Converts todo.txt lines to checkbox lines. Any other text is returned unchanged. */
 export function convertTodoTxt(file: string, text: string): string {
   if (!isTodoTxt(file, text)) return text
-  return text
-    .split(/\r?\n/)
-    .map((line) => line.replace(TODO_PREFIX, (_, finished?: string) => (finished === undefined ? '[ ] ' : '[x] ')).replace(TODO_SUFFIX, ''))
+  const tasks = text.split(/\r?\n/).map((line) => ({
+    text: line.replace(TODO_PREFIX, '').replace(TODO_SUFFIX, ''),
+    done: line.startsWith('x '),
+    repeats: /\srec:\S/.test(line),
+  }))
+  const kept = currentOccurrences(tasks)
+  return tasks
+    .filter((_, at) => kept.has(at))
+    .map((task) => (/^\S/.test(task.text) ? `[${task.done ? 'x' : ' '}] ${task.text}` : task.text))
     .join('\n')
 }
 
@@ -47,30 +56,45 @@ const DRAWER = /^\s*:([\p{L}\p{N}_-]+):\s*$/u
 const HEADING = /^(\*+) +(\S*)(.*)$/
 /** A heading's priority, progress and tags. */
 const DECORATION = /^\[#\w+\] +| \[[\d/%]+\](?= |$)| :[\p{L}\p{M}\p{N}_@#%:]+:$/gu
-const CANCELLED = /^CANCELL?ED$/
+/** An entry or table cell that is crossed out. */
+const STRUCK = /(?<=[-|] )\+([^\s+][^+|]*)\+(?= *(?:\||$))/g
 /** For files that leave their states to the editor's settings. */
-const COMMON_STATES = 'TODO NEXT WAIT WAITING STARTED DOING HOLD LATER | DONE KILL'
+const COMMON_STATES = `${OPEN_KEYWORDS.join(' ')} | DONE KILL`
 
 /** Converts an Org outline to Markdown. Null if the text is not Org. */
-export function orgToMarkdown(file: string, text: string): string | null {
+export function orgToMarkdown(file: string, text: string, report: ReportUnread): string | null {
   const sequences = Array.from(text.matchAll(STATE_SEQUENCE), ([, sequence = '']) => sequence)
   if (!/\.org$/i.test(file) && !TASK.test(text) && sequences.length === 0) return null
   const isDone = new Map([sequences.length === 0 ? COMMON_STATES : 'TODO | DONE', ...sequences].flatMap(statesIn))
-  const lines = withoutDrawers(text.split(/\r?\n/))
-  const hasTasks = lines.some((line) => ENTRY.test(line) || isDone.has(HEADING.exec(line)?.[2] ?? ''))
+  const lines = withoutDiscarded(withoutDrawers(text.split(/\r?\n/)), isDone, report)
+  const hasTasks = lines.some((line) => ENTRY.test(line) || /^\s*\|/.test(line) || isDone.has(HEADING.exec(line)?.[2] ?? ''))
   return lines
     .filter((line) => !ORG_METADATA.test(line))
     .flatMap((line, at, all) => {
       const [, stars = '', word = '', rest = ''] = HEADING.exec(line) ?? []
-      if (CANCELLED.test(word)) return []
       const title = (isDone.has(word) ? rest : word + rest).trim().replaceAll(DECORATION, '')
       if (isDone.has(word)) return [`- [${isDone.get(word) === true ? 'x' : ' '}] ${title}`]
       if (stars !== '') return [`${hasTasks ? '#'.repeat(stars.length) : '-'} ${title}`]
       // Indented text directly below a heading is a note, not a continuation line.
       return [HEADING.test(all[at - 1] ?? '') && !ENTRY.test(line) ? line.trim() : line]
     })
+    .map((line) => line.replaceAll(STRUCK, '~~$1~~'))
     .map((line) => line.replace(/^#\+TITLE:/i, '#').replaceAll(/\[\[([^\][]+)\]\[([^\][]+)\]\]/g, '[$2]($1)'))
     .join('\n')
+}
+
+/** Leaves out cancelled and archived headings, with everything below them. `states`: the keywords that the file defines. */
+function withoutDiscarded(lines: readonly string[], states: ReadonlyMap<string, boolean>, report: ReportUnread): readonly string[] {
+  let discardedLevel = Infinity
+  return lines.filter((line) => {
+    const [, stars = '', word = '', rest = ''] = HEADING.exec(line) ?? []
+    if (stars === '' || stars.length > discardedLevel) return discardedLevel === Infinity
+    const isCancelled = (states.has(word) || /^\p{Lu}+$/u.test(word)) && isDiscardedWord(word)
+    const isKept = !isCancelled && !rest.includes(':ARCHIVE:')
+    discardedLevel = isKept ? Infinity : stars.length
+    if (!isKept) report({ name: (isCancelled || states.has(word) ? rest : word + rest).trim().replaceAll(DECORATION, ''), why: 'deleted' })
+    return isKept
+  })
 }
 
 /** Each state of a sequence, and whether it means done: those after the bar do, or the last one if there is no bar. */

@@ -127,5 +127,5 @@ test.each([
   ['boxes without a dash', '[x] a\n☐ b\n\n- c\n', '✓a | b | c'],
   ['plain lines beside a box', 'a\n[x] b\n', 'a | ✓b'],
   ['a list between two rules', '---\n- a\n---\n- b\n', 'a | b'],
-  ['a list above a table', '- [x] a\n\n| Item | Done |\n|--|--|\n| c | x |\n', '✓a | (| Item | Done |) | (|--|--|) | (| c | x |)'],
+  ['a list above a table', '- [x] a\n\n| Item | Done |\n|--|--|\n| c | x |\n', '✓a | (Item) | ✓c'],
 ])('Markdown import handles %s', (_, text, wanted) => expect(preview(text, 'a.md')).toBe(wanted))

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { extname, join, normalize } from 'node:path'
-import { build } from 'vite'
+import { build, type PluginOption } from 'vite'
 
 export interface BarePage {
   readonly url: string
@@ -14,9 +14,15 @@ export interface BarePage {
 const TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': 'text/javascript' }
 
 /** `root`: the folder with index.html. */
-export async function serveBarePage(root: string): Promise<BarePage> {
+export async function serveBarePage(root: string, plugins: PluginOption[] = []): Promise<BarePage> {
   const outDir = await mkdtemp(join(tmpdir(), 'flotilla-page-'))
-  await build({ root, configFile: false, logLevel: 'error', build: { outDir, emptyOutDir: true, target: 'es2023', minify: false } })
+  await build({
+    root,
+    plugins,
+    configFile: false,
+    logLevel: 'error',
+    build: { outDir, emptyOutDir: true, target: 'es2023', minify: false },
+  })
   const server = createServer((request, response) => {
     const path = normalize(new URL(request.url ?? '/', 'http://localhost').pathname)
     readFile(join(outDir, path.endsWith('/') ? `${path}index.html` : path)).then(
