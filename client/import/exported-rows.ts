@@ -3,6 +3,8 @@ import type { ImportedList, ReportUnread } from './types.ts'
 import { withoutFormatting } from './markdown.ts'
 import { withoutBins } from './discarded.ts'
 import { fieldsOf, keyOf } from './fields.ts'
+import { struckText } from './line-states.ts'
+import { isHeadingRow } from './table-shapes.ts'
 import { asOneBoard, listsOfTasks, withDistinctNames, type NestedList } from './record-lists.ts'
 
 /** A row's cells, keyed by column name. */
@@ -26,15 +28,23 @@ const SUBTASK_START = /(?=[▫▪])/
 export function listsInRows(rows: readonly (readonly string[])[], report: ReportUnread): readonly ImportedList[] | null {
   const names = rows.slice(0, HEADER_SEARCH_ROWS).map((row) => row.map(keyOf))
   const at = names.findIndex((row) => KNOWN_HEADERS.some((known) => known.every((name) => row.includes(name))))
-  if (at < 0) return null
+  // Apps export no headings between their rows, so such a table was made by hand.
+  if (at < 0 || rows.slice(at).some(isHeadingRow)) return null
   const tasks = rows
     .slice(at + 1)
     .map((row): Row => Object.fromEntries(names[at]!.map((name, column) => [name, row[column] ?? ''])))
+    .map(withoutStrikes)
     .filter(isTask)
     .map((task) => fieldsOf({ ...task, ...appSpecificFields(task) }))
   const isTrello = names[at]!.includes('cardname')
   const lists = listsOfTasks(tasks, report)
   return isTrello ? boardsOf(lists) : withoutBins(withDistinctNames(lists), report)
+}
+
+/** A crossed-out title ticks its task. */
+function withoutStrikes(row: Row): Row {
+  const plain = Object.fromEntries(Object.entries(row).map(([name, cell]) => [name, struckText(cell) ?? cell]))
+  return plain['title'] === row['title'] ? plain : { done: 'yes', ...plain }
 }
 
 function boardsOf(lists: readonly NestedList[]): readonly ImportedList[] {

@@ -71,16 +71,20 @@ function layoutLines(grid: Grid): readonly string[] {
 }
 
 /** Whether a text above other cells can be their heading. */
-const isCaption = (text: string): boolean =>
+export const isCaption = (text: string): boolean =>
   /^(?!~~).+$/.test(text) && !isEntry(text) && !isProse(text.replace(/[:：]$/, '')) && !isTotalLabel(text)
 
-/** Puts each cell's text into its first column. A cell that fills a row is a heading. A merged tick or category applies to all of its rows. */
+/** A merged tick or category applies to all of its rows, and any other text only to the first. */
+export const appliesToEachRow = (text: string, isInSectionColumn: boolean): boolean =>
+  (isInSectionColumn && !isSectionName(text)) || (isBox(text) && !/\p{L}{4}/u.test(text))
+
+/** Puts each cell's text into its first column. A cell that fills a row is a heading. */
 function placeCells(grid: Grid): readonly (readonly string[])[] {
   const above: { readonly text: string; readonly endRow: number }[] = []
   const sectionColumns = new Set<number>()
   const inherited = (column: number): string => {
     const text = above[column]?.text ?? ''
-    return (sectionColumns.has(column) && !isSectionName(text)) || (isBox(text) && !/\p{L}{4}/u.test(text)) ? text : ''
+    return appliesToEachRow(text, sectionColumns.has(column)) ? text : ''
   }
   return grid.map((cells, at) => {
     const row: string[] = []

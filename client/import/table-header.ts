@@ -63,6 +63,7 @@ export function bareName(header: string): string {
 export function findHeader(rows: Rows): number {
   const named = findNamedHeader(rows)
   if (named >= 0) return named
+  if (rows.length > 1 && rows.every((row) => row.length === 1)) return ITEM_COLUMN.test(rows[0]![0]!) ? 0 : -1
   const first = rows.findIndex((row) => filled(row).length > 1 && !isLabel(filled(row)[0]))
   const top = rows.slice(0, HEADER_SEARCH_ROWS)
   const hasNumber = (row: readonly string[]): boolean => row.some(isNumber)

@@ -1,6 +1,7 @@
 /** Brings tables that were laid out for paper into the usual shape: one item in a row, and one sign for a checkbox. */
 import { HEADING_MARK } from '../text/heading.ts'
 import { readMark } from '../text/marks.ts'
+import { struckText } from './line-states.ts'
 import { isBox, isText, type Rows } from './table-cells.ts'
 import { roleOf } from './table-header.ts'
 
@@ -22,7 +23,8 @@ function withPlainBox(cell: string): string {
         ?.slice(1)
         .trim() ?? '☐'
     )
-  const mark = cell.length > 6 || /^[✓✔✅]/.test(cell) ? null : readMark(cell)
+  const sign = struckText(cell) ?? cell
+  const mark = sign.length > 6 || /^[✓✔✅]/.test(sign) ? null : readMark(sign)
   if (mark?.text !== '' || mark.done === null) return cell
   return mark.done ? '☑' : '☐'
 }

@@ -18,7 +18,7 @@ export interface TickGuess {
 export function guessTicks(columns: readonly TableColumn[], body: readonly (readonly string[])[]): TickGuess {
   const candidates = columns.filter(canBeDoneColumn).map(asDoneColumn)
   const hasTicks = (column: DoneColumn): boolean => body.some(column.isTicked)
-  const named = candidates.filter(candidates.some(isLikelyDoneColumn) ? isLikelyDoneColumn : startsWithBoxes)
+  const named = candidates.some(isLikelyDoneColumn) ? candidates.filter(isLikelyDoneColumn) : checkboxColumns(candidates)
   // A date only implies that the item is done, so any column that states it wins, even if it says "no" throughout.
   const explicit = named.filter((column) => !holdsDates(column)).toSorted((a, b) => Number(isStatus(a)) - Number(isStatus(b)))
   const rivals = explicit.length > 0 ? explicit : named
@@ -34,11 +34,16 @@ export function guessTicks(columns: readonly TableColumn[], body: readonly (read
     const hasUnknownState = column.cells.some((cell) => !isMissing(cell) && !OPEN_VALUE.test(cell))
     return hasUnknownState && !explicit.some(hasTicks) && (candidate === undefined || !hasTicks(candidate))
   }
-  return { candidates, likely, uncertain: isDisputed || columns.some(mayBeMissed) }
+  const isGuessed = likely !== null && likely.index > 0 && !isLikelyDoneColumn(likely) && hasTicks(likely)
+  return { candidates, likely, uncertain: isDisputed || isGuessed || columns.some(mayBeMissed) }
 }
 
-/** Boxes at the start of each row make a checklist, whatever stands above them. */
-const startsWithBoxes = ({ index, cells }: TableColumn): boolean => index === 0 && cells.every((cell) => /^[☐☑]$/.test(cell))
+/** Checkboxes make a checklist under any header, if they start each row or no other column has them. */
+function checkboxColumns(candidates: readonly DoneColumn[]): readonly DoneColumn[] {
+  const boxes = candidates.filter(({ cells }) => cells.every((cell) => /^[☐☑]$/.test(cell)))
+  return boxes.filter(({ index }) => index === 0 || boxes.length === 1)
+}
+
 const isMissing = (cell: string): boolean => isBlank(cell) || isPlaceholderDate(cell)
 const isStatus = ({ name }: TableColumn): boolean => isStatusHeader(bareName(name))
 

@@ -3,6 +3,7 @@ import { LINES_MAX } from '../text/size.ts'
 import { FILE_BYTES, ImportError, type FileText } from './file-text.ts'
 import { baseName } from './file-names.ts'
 import { decodeEntities, findTags, parseRelationships, readPart } from './office-parts.ts'
+import { columnNumber, withSheetFormats } from './sheet-formats.ts'
 import type { ReportUnread } from './types.ts'
 import { DamagedZipError, zipUncompressed, type Zip } from './zip.ts'
 
@@ -51,7 +52,10 @@ export async function readWorkbook(file: string, zip: Zip, main: string, report:
   const { default: readSheets } = await import('read-excel-file/universal').catch(() => Promise.reject(new ImportError('failed')))
   const options = { trim: true, sheets: visible.map(({ number }) => number) }
   const sheets = (await readSheets(stored, options))
-    .map(({ sheet, data }) => ({ sheet, text: toText(data) }))
+    .map(({ sheet, data }, at) => {
+      const xml = { sheet: parts[`xl/worksheets/sheet${visible[at]!.number}.xml`]!, styles: parts['xl/styles.xml'] ?? '' }
+      return { sheet, text: toText(withSheetFormats(data, xml)) }
+    })
     .filter(({ text }) => text !== '')
   return sheets.map(({ sheet, text }) => ({ file: sheets.length === 1 ? file : `${sheet}.xlsx`, text: `sep=\t\n${text}` }))
 }
@@ -68,7 +72,6 @@ function withAddresses(xml: string): string {
   })
 }
 
-const columnNumber = (letters: string): number => letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0)
 const columnLetters = (column: number): string =>
   column === 0 ? '' : columnLetters(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26))
 

@@ -41,7 +41,7 @@ describe('the done state of a record', () => {
       ['Trip', 'Tent', '2026-03-01', 'Open'],
       ['Trip', 'Rope', '', 'Done'],
     ]
-    expect(shown(listsInRows(rows) ?? [])).toEqual(['Trip: Tent | ✓Rope'])
+    expect(shown(listsInRows(rows, () => {}) ?? [])).toEqual(['Trip: Tent | ✓Rope'])
   })
 })
 
@@ -119,7 +119,7 @@ describe('lists of the same name in different folders', () => {
       ['Work', 'Todo', 'Mail'],
       ['Home', 'Shop', 'Milk'],
     ]
-    expect(shown(listsInRows(rows) ?? [])).toEqual([...wanted, 'Shop: Milk'])
+    expect(shown(listsInRows(rows, () => {}) ?? [])).toEqual([...wanted, 'Shop: Milk'])
   })
 
   test('stay apart in JSON, whether folders are nested or referred to by id', () => {

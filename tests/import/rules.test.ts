@@ -57,9 +57,15 @@ function documents(...blocks: readonly (string | readonly string[])[]): Cells<'t
   return { text, markdown: text, org, ...pages(html.replaceAll(/~~(.*?)~~/g, '<s>$1</s>')), word: docx(word) }
 }
 
+/** A workbook has formatting where text has marks. */
+function formatted(text: string, columns: number): { text: string; struck?: boolean; columns?: number } | '' {
+  if (text.startsWith('## ')) return { text: text.slice(3), columns }
+  return text === '' ? '' : { text: text.replaceAll('~~', ''), struck: text.startsWith('~~') }
+}
+
 const sheets = (...rows: readonly string[]): Cells<'csv' | 'workbook'> => ({
   csv: rows.join('\n'),
-  workbook: workbook({ A: rows.map((one) => one.split(',')) }),
+  workbook: workbook({ A: rows.map((one) => one.split(',').map((text, _, { length }) => formatted(text, length))) }),
 })
 const NO_TABLES = cannot('it has fields instead of tables', 'json', 'calendar', 'opml', 'todoTxt', 'taskFiles')
 const tables = (...rows: readonly string[]): Cells => ({ ...documents(rows), ...sheets(...rows), ...NO_TABLES })
@@ -221,8 +227,15 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
   ],
   'a box in the last column ticks its own row': [KITE_AND_SAIL, tables('Kite,☒', 'Sail,☐')],
   'a box in the first column ticks its own row': [KITE_AND_SAIL, tables('[x],Kite', '□,Sail')],
+  'the only column of checkboxes ticks under any header': [KITE_AND_SAIL, tables('Item,In the van', 'Kite,☒', 'Sail,☐')],
+  'several columns of checkboxes under unknown headers tick nothing': [
+    { items: 'Kite | Sail' },
+    tables('Item,Kim,Ali', 'Kite,☒,☐', 'Sail,☐,☒'),
+  ],
+  'the header of a single column is not an item': [{ items: 'Kite | Sail' }, tables('Item', 'Kite', 'Sail')],
   'a box in the item’s cell ticks it': [KITE_AND_SAIL, tables('Item,Amount', '☒ Kite,1', '☐ Sail,2')],
   'a crossed-out row is ticked': [KITE_AND_SAIL, tables('Item,Amount', '~~Kite~~,~~3~~', 'Sail,2')],
+  'a crossed-out row stays in the list that it names': [KITE_AND_SAIL, tables('Title,List', '~~Kite~~,~~Trip~~', 'Sail,Trip')],
   'checklists side by side are all read': [{ items: '✓Kite | Sail | Oar' }, tables('☒,Kite,☐,Oar', '☐,Sail,,')],
   'tables side by side are all read': [{ items: 'Kite | Sail | ✓Oar' }, tables('Item,Done,Item,Done', 'Kite,,Oar,x', 'Sail,,,')],
   'named columns of checkbox items become sections': [SECTIONS, tables('Toys,Food', '☒ Kite,☐ Rye', '☐ Ball,')],
@@ -276,6 +289,7 @@ const RULES: Readonly<Record<string, readonly [Partial<ImportOutcome>, Cells]>> 
     SECTIONS,
     {
       ...tables('Category,Item,Done', 'Toys,Kite,x', ',Ball,', 'Food,Rye,'),
+      workbook: workbook({ A: [['Item', 'Category', 'Done'], ['Kite', { text: 'Toys', rows: 2 }, 'x'], ['Ball'], ['Rye', 'Food']] }),
       ...pages('<table><tr><th>Category<th>Item<th>Done<tr><td rowspan=2>Toys<td>Kite<td>x<tr><td>Ball<td><tr><td>Food<td>Rye<td></table>'),
       word: docx(
         table(

@@ -25,7 +25,7 @@ describe('CSV import', () => {
     ['no header', 'Milk,Dairy\nEggs,Market\n', 'Milk | Eggs'],
     ['numbers in the first column', '1,Milk\n2,Eggs\n', 'Milk | Eggs'],
     ['an inch mark that is not a quote', 'Item,Shop\n"6" pipe,Hardware\nNails,Hardware\n', '(Item) | "6" pipe | Nails'],
-    ['one column', 'Item\nMilk\nEggs\n', 'Item | Milk | Eggs'],
+    ['one column', 'Item\nMilk\nEggs\n', '(Item) | Milk | Eggs'],
     ['one column with commas in quotes', '"Milk, 2 l"\n"Eggs, ten"\n', 'Milk, 2 l | Eggs, ten'],
     ['formulas, which stay text', 'Item,Shop\n=SUM(A1:A2),Market\n+49 30 1234,Phone\n', '(Item) | =SUM(A1:A2) | +49 30 1234'],
     ['a byte order mark', '\ufeffItem,Shop\nMilk,Market\n', '(Item) | Milk'],

@@ -44,7 +44,7 @@ test.each([
 
 test('a to-do’s prose is excluded, and a note that is only prose is uncertain', () => {
   expect(preview(todo('Coat', 'no', 'In the drawer.').text, 'Coat.md')).toBe('Coat | (In the drawer.)')
-  expect(listsInMarkdown(note('title: Diary', 'It rained.'))).toMatchObject([{ name: 'Diary', uncertain: true }])
+  expect(listsInMarkdown(note('title: Diary', 'It rained.'), () => {})).toMatchObject([{ name: 'Diary', uncertain: true }])
 })
 
 const calendar = (...lines: readonly string[]): string =>

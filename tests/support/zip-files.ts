@@ -1,7 +1,11 @@
 /** Builds zip archives, Excel workbooks and Word documents for import tests. */
 import { strToU8, zipSync } from 'fflate'
 
-type Cell = string | boolean | number
+type Cell =
+  | { readonly text: string; readonly struck?: boolean; readonly columns?: number; readonly rows?: number }
+  | string
+  | boolean
+  | number
 
 const OFFICE = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
 const SPREADSHEET = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
@@ -21,11 +25,19 @@ export function workbook(
   const names = Object.keys(sheets)
   const parts = Object.values(sheets).map((rows, at) => {
     const xml = rows.map(
-      (cells, row) => `<row r="${row + 1}">${cells.map((value, column) => cell(`${'ABCDEFGH'[column]}${row + 1}`, value)).join('')}</row>`,
+      (cells, row) => `<row r="${row + 1}">${cells.map((value, column) => cell(addressOf(row, column), value)).join('')}</row>`,
     )
+    const merged = rows.flatMap((cells, row) =>
+      cells.flatMap((value, column) =>
+        typeof value === 'object' && (value.columns ?? value.rows) !== undefined
+          ? [`<mergeCell ref="${addressOf(row, column)}:${addressOf(row + (value.rows ?? 1) - 1, column + (value.columns ?? 1) - 1)}"/>`]
+          : [],
+      ),
+    )
+    const merges = merged.length === 0 ? '' : `<mergeCells>${merged.join('')}</mergeCells>`
     return [
       `xl/worksheets/sheet${at + 1}.xml`,
-      `<worksheet xmlns="${SPREADSHEET}"><sheetData>${xml.join('')}</sheetData></worksheet>`,
+      `<worksheet xmlns="${SPREADSHEET}"><sheetData>${xml.join('')}</sheetData>${merges}</worksheet>`,
     ] as const
   })
   const tags = names.map(
@@ -39,12 +51,18 @@ export function workbook(
       'worksheet',
       names.map((_, at) => `worksheets/sheet${at + 1}.xml`),
     ),
+    'xl/styles.xml': STYLES,
     ...Object.fromEntries(parts),
   })
 }
 
+/** Style 1 is crossed out. */
+const STYLES = `<styleSheet xmlns="${SPREADSHEET}"><fonts><font><strike val="0"/></font><font/><font><strike/></font></fonts><cellXfs><xf fontId="0"/><xf fontId="2"/></cellXfs></styleSheet>`
+const addressOf = (row: number, column: number): string => `${'ABCDEFGH'[column]}${row + 1}`
+
 /** An empty string gives a cell that is only formatted. */
 function cell(address: string, value: Cell): string {
+  if (typeof value === 'object') return cell(address, value.text).replace('<c', `<c s="${Number(value.struck === true)}"`)
   if (value === '') return `<c r="${address}" s="0"/>`
   if (typeof value === 'string') return `<c r="${address}" t="inlineStr"><is><t>${value}</t></is></c>`
   return `<c r="${address}"${typeof value === 'boolean' ? ' t="b"' : ''}><v>${Number(value)}</v></c>`
