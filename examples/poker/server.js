@@ -1,0 +1,8 @@
+// The production server: the built page from dist/, and Flotilla's signaling. It stores nothing.
+import { createServer } from 'node:http'
+import { attachSignaling } from 'flotilla/server'
+import sirv from 'sirv'
+
+const http = createServer(sirv('dist', { etag: true }))
+attachSignaling(http, { trustProxy: Number(process.env.TRUST_PROXY ?? 0) })
+http.listen(process.env.PORT ?? 3000, () => console.log(`Planning poker is at http://localhost:${http.address().port}/`))
