@@ -1,21 +1,21 @@
-// What all examples show around their game: who is here, the user's name, the link with its QR code, and what the room is waiting for.
+// What all examples show around their game: who is here, the user's name, the link with its QR code, and any problem with the room.
 
 const HUES = ['Cobalt', 'Vermilion', 'Viridian', 'Ochre', 'Plum', 'Rose', 'Umber', 'Slate']
 const BOAT = `<svg class="boat" viewBox="0 0 24 24" aria-hidden="true">
   <path d="M13 3.4c4 4 6.2 8.4 6.7 13.2H13z" /><path opacity=".55" d="M11 6.4v10.2H4.8C7.4 14 9.8 10.6 11 6.4z" />
   <path class="hull" d="M11.4 2h1.2v16.4h9l-2 4.1a2.6 2.6 0 0 1-2.4 1.5H6.8a2.6 2.6 0 0 1-2.4-1.5l-2-4.1h9z" /></svg>`
-const HEADER = `<span id="count"></span><span id="boats"></span><button id="copy" class="primary" aria-live="polite">Copy link</button>`
+const HEADER = `<span id="count"></span><span id="boats"></span><button id="copy" class="primary" aria-live="polite">Copy link</button>
+  <label>Your name <input id="name" maxlength="30" autocomplete="given-name" /></label>`
 const NOTICE = `<div id="notice" hidden><p id="reason" role="alert"></p><button id="go-on">Go on without those who left</button></div>`
 const SIDEBAR = `<aside>
   <section>
     <h2>Who is here</h2>
     <ul id="people" aria-label="Who is here"></ul>
-    <label>Your name <input id="name" maxlength="30" autocomplete="given-name" /></label>
   </section>
   <section>
     <h2>Invite the others</h2>
-    <svg id="qr" role="img" aria-label="QR code of the link" shape-rendering="crispEdges"><path /></svg>
-    <p id="qr-hint">Point a phone at this to join.</p>
+    <svg id="qr" role="img" aria-label="QR code of the link" shape-rendering="crispEdges" hidden><path /></svg>
+    <p id="qr-hint"></p>
     <label>Link <input id="link" readonly /></label>
   </section>
 </aside>`
@@ -51,6 +51,17 @@ export const colorOf = (id) => `var(--${hueOf(id).toLowerCase()})`
 export const nameOf = ({ id, name }) => name || hueOf(id)
 
 export const boatOf = (id) => element('span', { innerHTML: BOAT, style: `color: ${colorOf(id)}` })
+
+/** Tells the user why `openRoom` failed. Throws the error again, so that the rest of the page's script does not run. */
+export function explainFailure(error) {
+  const isBadLink = error.code === 'link'
+  document.querySelector('main').replaceChildren(document.querySelector('h1'), $('status'))
+  say(isBadLink ? 'This link is incomplete. Ask for it again, and copy all of it.' : `The room did not open. ${error.message}`)
+  if (isBadLink) $('status').after(element('a', { href: '' }, 'Start a new room'))
+  // Pasting the whole link changes only the fragment, which does not load the page again.
+  addEventListener('hashchange', () => location.reload())
+  throw error
+}
 
 /** Adds the common parts to the page, and keeps them up to date. */
 export function showRoom(room) {
@@ -110,17 +121,21 @@ function offerLink(link) {
 async function drawQrCode(link) {
   // The build copies this file from the package qrcode-generator.
   const [{ default: qrcode }, target] = await Promise.all([import('./qrcode.js'), linkForPhones(link)])
-  if (target === null)
+  if (target === null) {
     $('qr-hint').textContent = 'This link works only on this computer. Open it in a private window to be a second player.'
-  else if (target !== link) $('qr-hint').textContent += ' It must be in the same network, and may warn that it does not know this computer.'
+    return
+  }
+  $('qr-hint').textContent = 'Point a phone at this to join.'
+  if (target !== link) $('qr-hint').textContent += ' It must be in the same network, and may warn that it does not know this computer.'
   const code = qrcode(0, 'M')
-  code.addData(target ?? link)
+  code.addData(target)
   code.make()
   const size = code.getModuleCount()
   const modules = Array.from({ length: size * size }, (_, k) => [k % size, Math.floor(k / size)])
   const squares = modules.filter(([x, y]) => code.isDark(y, x)).map(([x, y]) => `M${x} ${y}h1v1h-1z`)
   $('qr').setAttribute('viewBox', `-4 -4 ${size + 8} ${size + 8}`)
   $('qr').firstChild.setAttribute('d', squares.join(''))
+  $('qr').removeAttribute('hidden')
 }
 
 /** A phone cannot open localhost, so this asks the Flotilla server for its address in the network. Null if it has none. */

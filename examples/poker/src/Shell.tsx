@@ -11,7 +11,7 @@ const REASONS = {
 }
 
 export function Header() {
-  const { people, link } = useRoom()
+  const { people, me, link } = useRoom()
   const [isCopied, setCopied] = useState(false)
   async function copy(): Promise<void> {
     try {
@@ -30,6 +30,9 @@ export function Header() {
       <button className="primary" aria-live="polite" onClick={() => void copy()}>
         {isCopied ? 'Copied' : 'Copy link'}
       </button>
+      <label>
+        Your name <input defaultValue={me.name} maxLength={30} autoComplete="given-name" onChange={({ target }) => setName(target.value)} />
+      </label>
     </header>
   )
 }
@@ -56,16 +59,13 @@ export function Waiting() {
 }
 
 export function Sidebar() {
-  const { me, link } = useRoom()
+  const { link } = useRoom()
   const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
   return (
     <aside>
-      <label>
-        Your name <input defaultValue={me.name} maxLength={30} autoComplete="given-name" onChange={({ target }) => setName(target.value)} />
-      </label>
       <section>
         <h2>Invite the others</h2>
-        <QrCode text={link} />
+        {!isLocal && <QrCode text={link} />}
         <p>
           {isLocal
             ? 'This link works only on this computer. Open it in a private window to be a second player.'

@@ -1,12 +1,13 @@
 /** Opens the room in the page's address, or a new one. A hot reload runs this module again, and the room takes over the new commands. */
 import { openRoom } from 'flotilla'
 import { useSyncExternalStore } from 'react'
+import { explainFailure } from './failure.ts'
 import { poker } from './poker.ts'
 
 /** In development, the page /flotilla/players shows several players at once. It puts each one's name in the address. */
 const name = new URLSearchParams(location.search).get('as') ?? localStorage.getItem('poker-name') ?? ''
 
-export const room = await openRoom({ ...poker, me: { name } })
+export const room = await openRoom({ ...poker, me: { name } }).catch(explainFailure)
 
 export const useRoom = () => useSyncExternalStore(room.subscribe, room.getSnapshot)
 
