@@ -1,5 +1,6 @@
 /** Runs one member of a room, on which each call of `openRoom` gets a handle. Shared by the browser and Node entry points. */
 import { ClusterClient } from '../../shared/recovery/cluster-client.ts'
+import type { Host } from '../../shared/host/host.ts'
 import { SETTINGS } from '../../shared/host/settings.ts'
 import type { SupervisorOptions, SupervisorPorts } from '../../shared/supervisor/options.ts'
 import type { Opening, OpenLink } from '../../shared/supervisor/connect.ts'
@@ -22,6 +23,7 @@ import { unpack } from '../../shared/wire/msgpack.ts'
 import { createRoom } from './create-room.ts'
 import { devtools } from './devtools-hook.ts'
 import { errorLogger } from './error-logger.ts'
+import { OnlineTracker } from './online.ts'
 import { OtherAppDetector } from './other-app.ts'
 import type { RoomClient } from './room-client.ts'
 
@@ -79,6 +81,7 @@ export class RoomMember {
   /** Changed in place by `reopen`. */
   readonly #rules: Rules & AnswerListener
   readonly #presence: Presence
+  readonly #online: OnlineTracker
   readonly #clock = new RoomClock(() => this.#rules.wall())
   readonly #scheduler = new Scheduler(this.#clock)
   /** The option `me` as it was last given, in JSON. */
@@ -101,6 +104,8 @@ export class RoomMember {
     this.#presence = new Presence(options.me ?? {})
     this.#presence.onChange = () => this.#changed()
     this.#givenPresence = this.#presence.text
+    const host = (): Host => this.client.host
+    this.#online = new OnlineTracker(place.ports.clock, host, () => this.#changed())
   }
 
   /** `options` must have passed `checkOptions`. */
@@ -146,6 +151,7 @@ export class RoomMember {
       rules: this.#rules,
       start: plain(start, 'start'),
       shown: this.#presence,
+      isOnline: () => this.#online.isOnline,
       me: this.#me,
       clock: this.#place.ports.clock,
       names: this.#names,
@@ -229,6 +235,7 @@ export class RoomMember {
   #changed(): void {
     if (this.#answers === undefined) return
     this.#scheduler.changed()
+    this.#online.update()
     for (const handle of this.#handles) handle.changed()
     this.#answers.check()
     this.#otherApps.checkPeers(this.client.host.routes.peers)

@@ -26,6 +26,7 @@ export interface RoomHandleOptions {
   /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: Presence
+  isOnline(): boolean
   /** Submits a command of the app. Unlike `client.submit`, it delivers an error's fields and tracks the answer. */
   submit(this: void, bytes: Uint8Array): Promise<RoomAnswer>
   /** The room's time. */
@@ -170,7 +171,7 @@ function throwAsync(error: unknown): void {
 
 /** The live room object, whose getters always return the newest view. */
 function roomOf(methods: RoomMethods, getView: () => RoomView): UntypedRoom {
-  const parts = ['state', 'optimistic', 'people', 'me', 'waiting'] as const
+  const parts = ['state', 'optimistic', 'people', 'me', 'waiting', 'online'] as const
   const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
   return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as UntypedRoom
 }

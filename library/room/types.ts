@@ -147,6 +147,11 @@ export interface Room<State, Commands, Me> {
   /** Why commands cannot be agreed now. Null in normal operation. */
   readonly waiting: Waiting | null
   /**
+   * False while the signaling server does not answer, so that no other browser can be found. True while first connecting, and during an
+   * interruption of up to two seconds.
+   */
+  readonly online: boolean
+  /**
    * One function per command. Each takes one argument, ignores any others, and resolves with the command's result once it is agreed.
    * Rejects if the command throws or is unknown, if its argument is not plain data or too large, or after `leave`.
    */

@@ -31,6 +31,7 @@ export interface RoomView {
   readonly people: readonly Readonly<Record<string, unknown>>[]
   readonly me: Readonly<Record<string, unknown>>
   readonly waiting: Waiting | null
+  readonly online: boolean
 }
 
 interface ViewOptions {
@@ -42,6 +43,7 @@ interface ViewOptions {
   /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: { readonly all: object; readonly text: string }
+  isOnline(): boolean
 }
 
 /** How long a room may lack a leader or a majority before `waiting` is set. Longer than an election takes. */
@@ -61,7 +63,7 @@ export class RoomViewBuilder {
     this.#changed = changed
     const { start, clock } = options
     this.#optimistic = new OptimisticState((commands, state) => options.client.replica.expected(commands, state), clock, changed)
-    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null }
+    this.#view = { state: start, optimistic: start, people: [], me: {}, waiting: null, online: true }
   }
 
   /** `isCaughtUp`: this member has applied what was agreed when it opened the room. */
@@ -77,6 +79,7 @@ export class RoomViewBuilder {
       people,
       me: people.find(({ isMe }) => isMe) ?? me,
       waiting: shareEqualParts(this.#view.waiting, this.#waiting(isCaughtUp)),
+      online: this.#options.isOnline(),
     }
     const hasChanged = (Object.keys(next) as (keyof RoomView)[]).some((key) => next[key] !== this.#view[key])
     if (hasChanged) this.#view = next
