@@ -35,7 +35,7 @@ test('importing on the front page rejects a file without lists, and skips a list
   const choose = (name: string, text: string): Promise<void> =>
     sheet.locator('input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
   await choose('lists.xlsx', 'PK\u0003\u0004')
-  await sheet.getByRole('alert').getByText('copy the list, and paste it here').waitFor()
+  await sheet.getByRole('alert').getByText('damaged or incomplete').waitFor()
   await choose('nothing.txt', '\n\n')
   await sheet.getByRole('alert').getByText('No items found').waitFor()
   await expect.poll(() => sheet.getByRole('button', { name: /^Create/ }).isDisabled()).toBe(true)
