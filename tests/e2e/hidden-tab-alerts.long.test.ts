@@ -149,11 +149,10 @@ test('the badge is the sum over all open lists, and the next start clears what a
   }))
 
 /** Runs in the service worker. Only a real tap may focus or open a window, so this returns which of the two the worker attempts. */
-const TAP = `new Promise(async (resolve) => {
-  self.tapped ??= (await registration.getNotifications())[0]
+const tapOn = (options: string): string => `new Promise((resolve) => {
   WindowClient.prototype.focus = async function () { this.postMessage('focus'); resolve('focus') }
   clients.openWindow = async (url) => resolve(url)
-  dispatchEvent(Object.assign(new Event('notificationclick'), { notification: tapped, waitUntil() {} }))
+  dispatchEvent(Object.assign(new Event('notificationclick'), { notification: { ...${options}, close() {} }, waitUntil() {} }))
 })`
 
 test("a tap on a phone's notification focuses the tab of its list, or opens the list if that tab is gone", () =>
@@ -169,14 +168,21 @@ test("a tap on a phone's notification focuses the tab of its list, or opens the 
       })
       navigator.serviceWorker.addEventListener('message', () => (window.name = 'focused'))
       await navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' })
-      await navigator.serviceWorker.ready
+      const registration = await navigator.serviceWorker.ready
+      // Recorded here, because polling `getNotifications` races with the display of a notification.
+      const show = registration.showNotification.bind(registration)
+      registration.showNotification = (title, options) =>
+        show(title, options).then(() => sessionStorage.setItem('shown', JSON.stringify(options)))
     })
     await scenario.createList('P', 'other', 'Shop')
+    await expect.poll(() => page.evaluate(() => document.hidden)).toBe(true)
     await ben.add('Milk')
     const worker = context.serviceWorkers()[0]!
-    await expect.poll(() => worker.evaluate('registration.getNotifications().then((all) => all.length)')).toBe(1)
-    await expect.poll(() => worker.evaluate(TAP)).toBe('focus')
+    const shown = () => page.evaluate(() => sessionStorage.getItem('shown') ?? '')
+    await expect.poll(shown).toContain('Milk')
+    const tap = tapOn(await shown())
+    await expect.poll(() => worker.evaluate(tap)).toBe('focus')
     await expect.poll(() => page.evaluate(() => window.name)).toBe('focused')
     await ada.close()
-    await expect.poll(() => worker.evaluate(TAP)).toBe(link)
+    await expect.poll(() => worker.evaluate(tap)).toBe(link)
   }))
