@@ -333,6 +333,7 @@ export const de: Texts = {
     stuck: 'Der Server wartet auf ein fehlendes Gerät',
     away: 'Der Server hat die Liste, ist aber nicht verbunden',
     lost: 'Dieser Server hat die Liste nicht, und Änderungen warten auf einen Server, der sie hatte. Wenn du sie hier behältst, geht es mit der Kopie auf diesem Gerät weiter.',
+    unavailable: 'Der Server läuft, aber seine Kopie der Liste ist nicht verfügbar. Frag, wer ihn betreibt',
     lacksList: 'Dieser Server hat die Liste nicht',
     keepAgain: 'Behalte sie hier, um mit der Kopie auf diesem Gerät weiterzumachen. Wer den Server betreibt, kann sie lesen.',
     keepHere: 'Hier behalten',

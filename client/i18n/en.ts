@@ -355,6 +355,7 @@ export const en = {
     stuck: 'The server is waiting for an offline device',
     away: 'The server keeps the list, but is not connected',
     lost: 'This server does not have the list, and edits wait for a server that had it. If you keep it here, it continues from the copy on this device.',
+    unavailable: 'The server is running, but its copy of the list is unavailable. Ask whoever runs it',
     lacksList: 'This server does not have the list',
     keepAgain: 'Keep it here to continue from this device’s copy. Whoever runs the server can read it.',
     keepHere: 'Keep it here',

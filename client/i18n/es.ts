@@ -330,6 +330,7 @@ export const es: Texts = {
     stuck: 'El servidor espera a un dispositivo sin conexión',
     away: 'El servidor guarda la lista, pero no está conectado',
     lost: 'Este servidor no tiene la lista, y los cambios esperan a un servidor que la tenía. Si la guardas aquí, seguirá con la copia de este dispositivo.',
+    unavailable: 'El servidor funciona, pero su copia de la lista no está disponible. Pregunta a quien lo administra',
     lacksList: 'Este servidor no tiene la lista',
     keepAgain: 'Guárdala aquí para seguir con la copia de este dispositivo. Quien administra el servidor puede leerla.',
     keepHere: 'Guardarla aquí',

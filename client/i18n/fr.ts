@@ -332,6 +332,7 @@ export const fr: Texts = {
     stuck: 'Le serveur attend un appareil hors ligne',
     away: 'Le serveur garde la liste, mais n’est pas connecté',
     lost: 'Ce serveur n’a pas la liste, et les modifications attendent un serveur qui l’avait. Si vous la gardez ici, elle continue avec la copie de cet appareil.',
+    unavailable: 'Le serveur fonctionne, mais sa copie de la liste est indisponible. Demandez à qui le gère',
     lacksList: 'Ce serveur n’a pas la liste',
     keepAgain: 'Gardez-la ici pour continuer avec la copie de cet appareil. Qui gère le serveur peut la lire.',
     keepHere: 'La garder ici',

@@ -77,3 +77,17 @@ test('K12: after the server has lost its folder, the notice says so, and its but
     await ann.page.locator('.notice', { hasText: 'does not have the list' }).getByRole('button', { name: 'Keep it here' }).click()
     await untilAgreed(scenario, ann, 'Figs')
   }))
+
+test('K30: when the server cannot open its folder, the notice says whom to ask', () =>
+  environment.play(async (scenario) => {
+    const first = await scenario.createList('ann', 'Ann', 'Market')
+    await enableKeeper(first)
+    await untilServerLeads(scenario, first)
+    await first.close()
+    await restart(() => rmSync(join(keep, 'CURRENT')))
+    const ann = await scenario.open('ann', 'Ann again', first.link)
+    await ann.add('Figs')
+    await ann.page.locator('.notice', { hasText: 'its copy of the list is unavailable. Ask whoever runs it.' }).waitFor()
+    await ann.close()
+    await restart(() => rmSync(keep, { recursive: true }))
+  }))

@@ -6,7 +6,8 @@ import { GENERAL } from '../messages/general.ts'
 import { RECOVERY, forceClusterLabel } from '../messages/recovery.ts'
 
 /** `keeper`: the keeper's part in the wait that the notice reports. */
-export type ShownNotice = (Notice | RecoveryNotice) & { readonly keeper?: 'stuck' | 'away' }
+export type ShownNotice = (Notice | RecoveryNotice) & { readonly keeper?: KeeperProblem }
+type KeeperProblem = 'stuck' | 'away' | 'unavailable'
 
 const SIGN_IN = textsOf('signIn')
 const SERVER = textsOf('server')
@@ -53,15 +54,24 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
 
 /** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
 export function noticesIn(view: View): readonly ShownNotice[] {
-  const { notices, list, clusterView, goingOn, onServer } = view
-  // If the server cannot be reached either, this device is probably just offline.
-  const keeper = onServer?.is === 'stuck' || (onServer?.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
+  const { notices, list, clusterView, goingOn } = view
+  const keeper = keeperProblem(view)
   const isOffline = list.at === 'here' && isAlone(clusterView) && keeper === null
   const isSettled = isOffline || goingOn?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
   const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
   const all = [...keeperNotices(view), ...recoveryNotices(view), ...remaining]
   return all.map((notice) => (keeper !== null && isAboutWaiting(notice) ? { ...notice, keeper } : notice))
+}
+
+function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProblem | null {
+  if (!onServer) {
+    // A server that cannot open its folder answers like one that keeps no lists.
+    const isMissing = clusterView.tabs.some(({ device, reach }) => device === 'server' && reach === 'lost')
+    return isMissing && elsewhere.serverCopy === 'present' ? 'unavailable' : null
+  }
+  // If the server cannot be reached either, this device is probably just offline.
+  return onServer.is === 'stuck' || (onServer.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
 }
 
 const isAboutWaiting = ({ is }: ShownNotice): boolean => ['too-few', 'read-along', 'go-on', 'newcomer'].includes(is)
