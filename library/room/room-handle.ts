@@ -1,13 +1,13 @@
 /** Implements the public `Room` object: runs commands and notifies listeners of changes. */
 import { hasKnownLeader } from '../../shared/host/hosted-nodes.ts'
 import type { Clock } from '../../shared/host/ports.ts'
-import { errorOf } from '../../shared/room/errors.ts'
 import type { Rules } from '../../shared/room/room-replica.ts'
 import { packCall, type RoomAnswer } from '../../shared/room/payload.ts'
+import { waitForArrival } from './arrival.ts'
 import { CatchUp } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import type { RoomClient } from './room-client.ts'
-import { prepareCall } from './prepare-call.ts'
+import { prepareCall, type PreparedCall } from './prepare-call.ts'
 import type { Presence } from './presence.ts'
 import { RoomViewBuilder, type RoomView } from './view.ts'
 import type { Room } from './types.ts'
@@ -89,9 +89,10 @@ export class RoomHandle {
     })
   }
 
-  /** Resolves when this member has caught up, or cannot do so now. In that case `waiting` gives the reason. */
-  waitForState(): Promise<void> {
-    return this.#catchUp.wait(() => ['reload', 'storage'].includes(this.#view().waiting?.for ?? ''))
+  /** Resolves when this member has caught up and `onPeople` has seen it, or cannot do so now. In that case `waiting` gives the reason. */
+  async waitForState(): Promise<void> {
+    await this.#catchUp.wait(() => ['reload', 'storage'].includes(this.#view().waiting?.for ?? ''))
+    await waitForArrival(this.#options, () => this.#view().waiting !== null)
   }
 
   #view(): RoomView {
@@ -127,23 +128,24 @@ export class RoomHandle {
   }
 
   #run(name: string, given: readonly unknown[]): Promise<unknown> {
+    let call: PreparedCall
     const answer: Promise<unknown> = new Promise<RoomAnswer>((resolve, reject) => {
       if (this.#hasLeft) throw new Error('This page has left the room. Open it again to change it.')
       const { me, rules, client, submit } = this.#options
-      const bytes = prepareCall(rules, name, given, me, client.replica.lastApplied > 0 ? this.#view().optimistic : null)
+      call = prepareCall(rules, name, given, me, client.replica.lastApplied > 0 ? this.#view().optimistic : null)
       const abandon = (): void => {
         // Leaving without awaiting a command is no mistake, so it must not cause an unhandled rejection.
         answer.catch(() => {})
         reject(new Error(`This page left the room before ${name} was agreed. The command may still take effect.`))
       }
       this.#pending.add(abandon)
-      void submit(bytes)
+      void submit(call.bytes)
         .then(resolve, reject)
         .then(() => this.#pending.delete(abandon))
       this.changed()
     }).then((agreed) => {
       // An error that is created in the awaited promise's own handler gets the caller's async stack.
-      if (agreed[0] === 1) throw errorOf(agreed)
+      if (agreed[0] === 1) throw call.errorFor(agreed, this.#view().state)
       return agreed[1]
     })
     return answer

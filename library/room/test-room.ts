@@ -3,7 +3,7 @@ import type { Millis } from '../../shared/host/ports.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import { sessionName } from '../../shared/replica/session-name.ts'
 import { applyAlone } from '../../shared/room/apply-alone.ts'
-import { plain } from '../../shared/room/draft.ts'
+import { isBranch, plain } from '../../shared/room/draft.ts'
 import { errorOf } from '../../shared/room/errors.ts'
 import { packCall, readAnswer } from '../../shared/room/payload.ts'
 import { replicationOf, RoomReplica, type Rules } from '../../shared/room/room-replica.ts'
@@ -53,6 +53,8 @@ class LocalRoom {
   readonly presences = new Map<string, Presence>()
   now: Millis
   readonly #rules: Rules
+  /** What the app threw during the current submission. */
+  #thrown: unknown
 
   constructor(definition: UntypedRoomOptions, { now = DEFAULT_NOW, state, upgradeFrom }: TestRoomOptions<object>) {
     const { version = 1, start, commands, upgrade, timers, onPeople } = definition
@@ -63,7 +65,19 @@ class LocalRoom {
     const people: Rules['people'] = () =>
       [...this.presences].map(([id, { all }]) => ({ ...all, id })).map((person) => ({ key: personKey(person), person }))
     this.now = now
-    this.#rules = { version, commands, upgrade, timers: timers as Rules['timers'], onPeople, people, wall: () => this.now }
+    const onCommandError = (thrown: unknown): void => void (this.#thrown = thrown)
+    const report: Rules['report'] = (_, thrown) => onCommandError(thrown)
+    this.#rules = {
+      version,
+      commands,
+      upgrade,
+      timers: timers as Rules['timers'],
+      onPeople,
+      people,
+      report,
+      onCommandError,
+      wall: () => this.now,
+    }
     const founder = new RoomReplica(replicationOf(stored.version, REPLICA), { ...this.#rules, version: stored.version })
     founder.begin(plain(stored.state, 'start'), 0)
     this.replica = new RoomReplica(replicationOf(version, REPLICA), this.#rules)
@@ -73,7 +87,7 @@ class LocalRoom {
   }
 
   run(by: string, name: string, given: readonly unknown[]): unknown {
-    const result = this.#submit(prepareCall(this.#rules, name, given, by, this.replica.agreed))
+    const result = this.#submit(prepareCall(this.#rules, name, given, by, this.replica.agreed).bytes)
     this.runTasksUntil(this.now)
     return result
   }
@@ -91,23 +105,35 @@ class LocalRoom {
 
   /** Throws if a timer's function fails. */
   #nextTaskAt(): Millis {
-    const reports: string[] = []
+    const errors: Error[] = []
     const { value } = this.replica.completing.applied()
-    const task = nextTask({ ...this.#rules, report: (message) => reports.push(message) }, value[0], handledIn(value))
-    if (reports.length > 0) throw new Error(reports[0])
+    const report: Rules['report'] = (message, thrown) => errors.push(withStackOf(thrown, new Error(message)))
+    const task = nextTask({ ...this.#rules, report }, value[0], handledIn(value))
+    if (errors.length > 0) throw errors[0]
     return task?.at ?? Infinity
   }
 
   #submit(bytes: Uint8Array): unknown {
     const { replica } = this
     const settled = replica.lastSeq(SESSION)
+    this.#thrown = undefined
     applyAlone(replica, { header: { session: SESSION, seq: settled + 1, settled }, bytes })
     // Only the history has an error's fields.
     const recorded = replica.history.records.at(-1)?.answer
     const answer = (recorded && readAnswer(recorded)) ?? replica.resultOf(SESSION, settled + 1)!
-    if (answer[0] === 1) throw errorOf(answer)
+    if (answer[0] === 1) throw withStackOf(this.#thrown, errorOf(answer))
     return answer[1]
   }
+}
+
+/**
+ * Rethrowing the original would let a test rely on its class, which a real room drops. The frames of `error` are appended, because the
+ * original's stack is cut off before the test's line.
+ */
+function withStackOf(thrown: unknown, error: Error): Error {
+  if (isBranch(thrown) && typeof thrown['stack'] === 'string')
+    error.stack = [thrown['stack'], ...(error.stack?.match(/^ +at .*/gm) ?? [])].join('\n')
+  return error
 }
 
 function checkMillis(ms: Millis, what: string): void {

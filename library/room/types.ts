@@ -45,8 +45,14 @@ export interface RoomDefinition<
   /**
    * Mutates `state` like a command. The leader runs it with everybody who is connected, in order of arrival: when somebody joins,
    * five seconds after somebody has left (so a reload does not count), and a second after the `name` that somebody shows has changed.
+   * It can call a command as `this.name(state, ...)`.
    */
-  readonly onPeople?: (state: State, people: readonly ConnectedPerson<Me>[], context: CommandContext) => void
+  readonly onPeople?: (
+    this: [Names] extends [never] ? unknown : CommandsByName<State, NoInfer<Names>>,
+    state: State,
+    people: readonly ConnectedPerson<Me>[],
+    context: CommandContext,
+  ) => void
   /** This user's presence, which others see in `people`: name, colour, cursor. At most 1 KB as JSON, and not part of the state. */
   readonly me?: Me
   /**
@@ -188,8 +194,8 @@ export type Doing<Commands> = {
   readonly [Name in keyof Commands]: Commands[Name] extends (...given: infer Given) => infer Answer
     ? Given extends [unknown, infer Argument, ...unknown[]]
       ? undefined extends Argument
-        ? (argument?: Argument) => Promise<Answer>
-        : (argument: Argument) => Promise<Answer>
+        ? (argument?: Argument | Frozen<Argument>) => Promise<Answer>
+        : (argument: Argument | Frozen<Argument>) => Promise<Answer>
       : () => Promise<Answer>
     : never
 }
@@ -244,9 +250,10 @@ type CheckedCommands<State, Commands, Names extends PropertyKey> = Commands &
   Check<AsyncNames<Commands>, never, Record<AsyncNames<Commands>, TypeMessage<'A command must be synchronous'>>>
 
 /** Only the names are inferred: `ThisType<Commands>` would make TypeScript settle `Commands` before it has seen them all. */
-type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } &
-  // oxlint-disable-next-line typescript/no-explicit-any -- the other command's types are not known yet
-  ThisType<Record<Names, (state: State, argument?: any, context?: CommandContext) => any>>
+type CallableByThis<State, Names extends PropertyKey> = { readonly [Name in Names]?: unknown } & ThisType<CommandsByName<State, Names>>
+
+// oxlint-disable-next-line typescript/no-explicit-any -- the other command's types are not known yet
+type CommandsByName<State, Names extends PropertyKey> = Record<Names, (state: State, argument?: any, context?: CommandContext) => any>
 
 export type DefineRoom = <
   State extends object,
@@ -277,6 +284,6 @@ export type OpenRoom = <
  * `link`. Rejects if the link or an option is invalid, or if a new room cannot be stored.
  *
  * If a leader is connected, resolves when `state` has everything that was agreed before the call, or after 30 seconds. `waiting` is set
- * whenever it resolves without that.
+ * whenever it resolves without that. It then waits up to 15 seconds until `onPeople`, if given, has run with this user.
  */
 export declare const openRoom: OpenRoom

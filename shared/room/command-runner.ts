@@ -49,13 +49,14 @@ export class CommandRunner {
       const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
       return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isNowRead ? now : told }
     } catch (error) {
+      this.#rules.onCommandError?.(error)
       return { state, answer: refusalOf(error), told }
     }
   }
 
   /** The timer or `onPeople` that is due now, if any. */
   dueTask(value: RoomValue): ScheduledTask | null {
-    const own = this.#rules.onPeople
+    const own = this.#rules.onPeople?.bind(this.#rules.commands)
     const onPeople: Rules['onPeople'] = own && ((state, people, context) => own(state, argumentOf(people) as never, context))
     const task = nextTask({ ...this.#rules, onPeople }, value[0], handledIn(value))
     return task !== null && task.at <= this.#clock.now(value[1]) ? task : null

@@ -1,12 +1,10 @@
 /** Copy-on-write drafts, as in Immer: a command mutates a proxy, the old state stays unchanged, and unchanged parts are shared. */
 import { LIMITS } from '../limits.ts'
 import { hideInherited, HIDING_PROTOTYPE, inherited, isProbing, noteStored, runWithTypedKeys, screened } from './inherited-keys.ts'
+import { usageError } from './usage-error.ts'
 
 /** An object or an array. */
 export type Branch = Record<string, unknown>
-
-/** A command or value that no leader could run or store. The message tells the developer what to change. */
-export class Unfit extends Error {}
 
 export interface Edited<S> {
   /** Frozen. The same object as before if nothing changed. */
@@ -35,7 +33,7 @@ export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: numbe
     drafts.clear()
     const draft = drafted(state, drafts, maxReads) as S
     const answer = change(draft)
-    if (isBranch(answer) && typeof answer['then'] === 'function') throw new Unfit('A command returns its answer at once, not a promise.')
+    if (isBranch(answer) && typeof answer['then'] === 'function') throw usageError('A command returns its answer at once, not a promise.')
     const finish = finisher(drafts)
     return { state: finish(draft, 'state') as S, answer: answer === undefined ? undefined : finish(answer, 'answer') }
   }
@@ -43,18 +41,18 @@ export function edit<S>(state: S, change: (draft: S) => unknown, maxReads: numbe
     return runWithTypedKeys(run, (value) => drafts.has(value), refuseKey)
   } catch (error) {
     if (!isBranch(error) || error['name'] !== 'DataCloneError') throw error
-    throw new Unfit('structuredClone cannot copy the state in a command. Use JSON.parse(JSON.stringify(value)).')
+    throw usageError('structuredClone cannot copy the state in a command. Use JSON.parse(JSON.stringify(value)).')
   }
 }
 
 const refuseKey = (name: string): never => refuse(`The key ${name}`, 'leads to a built-in object', NO_PROTO)
 
 /**
- * A deeply frozen copy of the value without undefined properties. Throws `Unfit` if it is not plain data; `name` labels it in the message.
+ * A deeply frozen copy of the value without undefined properties. Throws a usage error if it is not plain data; `name` labels it in the message.
  */
 export function plain<T>(value: T, name: string): T {
   const finished = finisher(new Map())(value, name) as T
-  if (!isFrozenWithin(finished, LIMITS.roomDepth)) throw new Unfit(`${name} ${TOO_DEEP}`)
+  if (!isFrozenWithin(finished, LIMITS.roomDepth)) throw usageError(`${name} ${TOO_DEEP}`)
   return finished
 }
 
@@ -103,7 +101,9 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number):
     const draft = new Proxy(copy, {
       get(target, key, receiver) {
         if (++reads > maxReads)
-          throw new Unfit(`This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`)
+          throw usageError(
+            `This command has read the state ${maxReads} times. Does it end? Replace a search inside a loop by a Set or Map.`,
+          )
         if (!Object.hasOwn(target, key)) return inherited(target, key, 'draft')
         const value: unknown = Reflect.get(target, key, receiver)
         const isUntouched = typeof key === 'string' && Object.hasOwn(original, key) && original[key] === value
@@ -116,7 +116,7 @@ function drafted(state: unknown, drafts: Map<unknown, Draft>, maxReads: number):
       },
       has: (target, key) => Object.hasOwn(target, key) || inherited(target, key, 'draft') !== undefined,
       set(target, key, value) {
-        if (key === '__proto__') throw new Unfit(`The state cannot have the key __proto__. ${NO_PROTO}.`)
+        if (key === '__proto__') throw usageError(`The state cannot have the key __proto__. ${NO_PROTO}.`)
         return Reflect.set(target, key, hideInherited(value))
       },
     })
@@ -182,5 +182,5 @@ function textOf(text: string, place: ValuePath): string {
 
 function refuse(place: ValuePath, why: string, advice = 'Use null, booleans, finite numbers, texts, arrays and plain objects'): never {
   const path = (of: ValuePath): string => (typeof of === 'string' ? of : `${path(of[0])}.${of[1]}`)
-  throw new Unfit(`${path(place)} ${why}. ${advice}.`)
+  throw usageError(`${path(place)} ${why}. ${advice}.`)
 }

@@ -137,7 +137,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       return this.#toEntries(kept, upgrade, given, [state, told, this.#rules.version, bookkeeping], answer)
     } catch (error) {
       const refusal = refusalOf(error)
-      if (task !== null) this.#rules.report?.(`${task.name} failed: ${refusal[1]}`)
+      if (task !== null) this.#rules.report?.(`${task.name} failed: ${refusal[1]}`, error)
       // A task that fails is recorded too, or it would run again and again.
       return this.#toEntries(kept, noUpgrade(kept), given, task === null ? kept : [kept[0], kept[1], kept[2], task.handled], refusal)
     }

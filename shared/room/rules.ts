@@ -29,8 +29,10 @@ export interface Rules {
   readonly onPeople?: ((state: never, people: never, context: Context) => unknown) | undefined
   /** The people for `onPeople`, given the keys of those that it got last. Null if it should not run now. */
   readonly people?: ((handled: readonly string[]) => readonly ListedPerson[] | null) | undefined
-  /** Gets the errors that have no caller. */
-  readonly report?: ((message: string) => void) | undefined
+  /** Gets the errors that have no caller, with what the app threw. */
+  readonly report?: ((message: string, thrown?: unknown) => void) | undefined
+  /** Gets what a command threw, before it becomes a refusal without a stack. */
+  readonly onCommandError?: ((thrown: unknown) => void) | undefined
   readonly wall: () => Millis
   /** Shared by all replicas of a member. Without it, each has its own, which starts at `wall`. */
   readonly clock?: RoomClock | undefined

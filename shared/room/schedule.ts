@@ -81,7 +81,7 @@ function timeOf({ timers, report }: Rules, name: string, state: unknown): Millis
     if (Number.isFinite(time)) return (time as Millis) + 0
     if (time !== false && time !== Infinity) report?.(`The timer ${name} must return a finite number of ms, or null.`)
   } catch (error) {
-    report?.(`The timer ${name} failed: ${String(error)}`)
+    report?.(`The timer ${name} failed: ${String(error)}`, error)
   }
   return Infinity
 }

@@ -31,7 +31,7 @@ export class Upgrade {
   readonly #version: number
   #change: UpgradeChange | Error | undefined
 
-  constructor(of: RoomValue, runner: CommandRunner, { version, upgrade }: Rules) {
+  constructor(of: RoomValue, runner: CommandRunner, { version, upgrade, report }: Rules) {
     this.source = upgrade
     this.of = of
     this.#version = version
@@ -40,6 +40,7 @@ export class Upgrade {
     } catch (error) {
       this.state = of[0]
       this.#change = this.#failure(refusalOf(error)[1])
+      report?.(this.#change.message, error)
     }
   }
 

@@ -196,3 +196,29 @@ export async function callerOfGenericWrapper(): Promise<void> {
   const room = await open({ count: 0 }, { add: (state, step: number) => (state.count += step) })
   typeOf(await room.do.add(1)).is<number>()
 }
+
+export async function frozenArguments(): Promise<void> {
+  const room = await openRoom({
+    start: { strokes: [] as { points: [number, number][] }[] },
+    commands: { draw: (state, points: [number, number][]) => state.strokes.push({ points }) },
+  })
+  await room.do.draw(room.state.strokes[0]!.points)
+  await room.do.draw([[1, 2]])
+  // @ts-expect-error -- a point has two numbers
+  await room.do.draw([[1]])
+}
+
+export async function onPeopleThatCallsCommands(): Promise<void> {
+  const app = defineRoom({
+    start: { count: 0 },
+    onPeople(state, people) {
+      this.add(state, people.length)
+      // @ts-expect-error -- there is no such command
+      this.subtract(state, 1)
+    },
+    commands: { add: (state, step: number) => (state.count += step) },
+  })
+  typeOf(await (await openRoom(app)).do.add(1)).is<number>()
+  const { onPeople } = poker
+  onPeople?.(poker.start, [], { by: '', now: 0 })
+}

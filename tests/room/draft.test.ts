@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { call, type Rules } from '../../shared/room/command-runner.ts'
-import { edit, plain, Unfit } from '../../shared/room/draft.ts'
+import { edit, plain } from '../../shared/room/draft.ts'
+import { isUsageError } from '../../shared/room/usage-error.ts'
 
 const NAMES = ['constructor', 'toString', 'valueOf', 'hasOwnProperty']
 const BOARD = plain({ seats: { 1: 'ada' }, rows: [{ free: [1, 2] }, { free: [3] }], title: 'Hall' }, 'start')
@@ -62,7 +63,7 @@ test.each([
   ['a circular value', loop, 'state.x.self contains itself'],
 ])('edit rejects %s with a message that names its path and the allowed types', (_, value, message) => {
   const change = (): unknown => edit<{ x: unknown }>({ x: null }, (draft) => void (draft.x = value))
-  expect(change).toThrow(Unfit)
+  expect(change).toThrow(expect.toSatisfy(isUsageError))
   expect(change).toThrow(`${message}. Use null, booleans, finite numbers, texts, arrays and plain objects.`)
 })
 
@@ -185,7 +186,7 @@ test('a command that calls hasOwnProperty on a new object, or freezes it, runs o
 })
 
 test('structuredClone of a draft throws an error that says what to write instead', () => {
-  expect(() => edit(BOARD, (draft) => structuredClone(draft.rows))).toThrow(Unfit)
+  expect(() => edit(BOARD, (draft) => structuredClone(draft.rows))).toThrow(expect.toSatisfy(isUsageError))
   expect(() => edit(BOARD, (draft) => structuredClone({ ...draft }))).toThrow('Use JSON.parse(JSON.stringify(value))')
 })
 

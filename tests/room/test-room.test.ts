@@ -152,3 +152,15 @@ test('flotilla/test loads no native module, socket or Node module', () => {
   }
   expect([...packages].toSorted()).toEqual(['@msgpack', '@noble'])
 })
+
+test('onPeople can call a command through `this`', () => {
+  const room = testRoom({
+    start: { seated: [] as string[] },
+    onPeople(state, people, context) {
+      for (const { id } of people) this.take(state, id, context)
+    },
+    commands: { take: (state, id: string) => state.seated.push(id) },
+  })
+  room.join('ada')
+  expect(room.state.seated).toEqual(['ada'])
+})
