@@ -16,6 +16,7 @@ export interface FlotillaPluginOptions extends SignalingOptions {
 const PLAYERS = ['Ada', 'Ben', 'Cy', 'Dee']
 const PLAYERS_PATH = 'flotilla/players'
 const DEVTOOLS = '/@flotilla/devtools'
+const VITE_CLIENT = /vite[^/]*\/dist\/client\/client\.mjs(?:\?|$)/
 
 /** Adds nothing to a build. In middleware mode Vite has no HTTP server, so call `attachSignaling` with your own. */
 export default function flotilla({ players = PLAYERS, log = true, ...signaling }: FlotillaPluginOptions = {}): Plugin {
@@ -30,16 +31,17 @@ export default function flotilla({ players = PLAYERS, log = true, ...signaling }
     }
     if (players.length > 0) servePlayers(server, players)
   }
-  let base = '/'
   return {
     name: 'flotilla',
     apply: 'serve',
-    configResolved: (config) => void (base = config.base),
     configureServer: configure,
     configurePreviewServer: configure,
-    resolveId: (id) => (id === DEVTOOLS ? id : null),
-    load: (id) => (id === DEVTOOLS ? `(${String(installDevtools)})(import.meta.hot, ${log})` : null),
-    transformIndexHtml: () => [{ tag: 'script', attrs: { type: 'module', src: base + DEVTOOLS.slice(1) }, injectTo: 'head-prepend' }],
+    // Frameworks that write their own HTML, such as SvelteKit, skip `transformIndexHtml`. Every page loads Vite's client, as may a worker.
+    transform(code, id) {
+      if (!VITE_CLIENT.test(id)) return null
+      const install = `(${String(installDevtools)})(createHotContext('${DEVTOOLS}'), ${log})`
+      return { code: `${code}\n;if ('document' in globalThis) ${install}`, map: null }
+    },
   }
 }
 

@@ -6,7 +6,8 @@ import { openMesh, type OpenMeshOptions } from '../../client/network/open-mesh.t
 import { openInTab } from '../../client/tab/open-in-tab.ts'
 import { portsOfBrowser, type Ports } from '../../client/tab/ports.ts'
 import { leaveWithSuccessor } from './leave-with-successor.ts'
-import { linkTo, pinSecretInUrl, secretIn } from './link.ts'
+import { allowSecretInUrl, onNavigation, pinSecretInUrl } from './address-bar.ts'
+import { readLink, shareLink } from './page-link.ts'
 import { forgetUnused, notesOfPage } from './room-metadata.ts'
 import { RoomMember, type RoomEnvironment } from './open.ts'
 import { checkOptions, type UntypedRoomOptions } from './options.ts'
@@ -32,21 +33,23 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   const as = options.as ?? frameElement?.getAttribute('data-flotilla-as') ?? ''
   const scope = as && `@${encodeURIComponent(as.toWellFormed())}`
   const keyOf = (secret: string | null): string => `${scope} ${server} ${secret}`
-  const secretAtCall = secretIn(options.link)
+  const link = readLink(options.link)
+  const linkTo = (secret: string): string => shareLink(link, secret, as)
+  const endOpening = link.secret === null ? null : allowSecretInUrl(link.secret)
   const turn = queue.then(async () => {
-    const secret = secretAtCall ?? secretIn(options.link)
+    const secret = link.secret ?? readLink(options.link).secret
     const earlier = members.get(keyOf(secret))
     const known = earlier?.leaving === undefined ? earlier : undefined
     // A member that is leaving still holds this page's node.
     if (known === undefined) await earlier?.leaving
-    const member = known ?? (await RoomMember.open(environmentOf(server, scope, as, secret), options))
+    const member = known ?? (await RoomMember.open(environmentOf(server, scope, linkTo, secret), options))
     const key = keyOf(member.secret)
     members.set(key, member)
     if (known === undefined) member.onLeft = () => members.delete(key)
-    if (options.link === undefined) member.onLeave.push(pinSecretInUrl(member.secret))
-    return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options))] as const
+    member.onLeave.push(options.link === undefined ? pinSecretInUrl(member.secret) : allowSecretInUrl(member.secret))
+    return [member, await (known === undefined ? member.addHandle(options) : member.reopen(options, linkTo))] as const
   })
-  queue = turn.catch(() => {})
+  queue = turn.catch(() => {}).then(endOpening)
   const [member, handle] = await turn
   const room = await member.whenReady(handle, options.start)
   void forgetUnused(portsOf).catch(() => {}) // Retried when the next room is opened.
@@ -59,7 +62,7 @@ function portsOf(scope: string): Ports {
   return portsByScope.get(scope)!
 }
 
-function environmentOf(server: string, scope: string, as: string, secret: string | null): RoomEnvironment {
+function environmentOf(server: string, scope: string, linkTo: RoomEnvironment['linkTo'], secret: string | null): RoomEnvironment {
   const ports = portsOf(scope)
   let unusedSocket = openEarlySocket(server)
   return {
@@ -67,7 +70,8 @@ function environmentOf(server: string, scope: string, as: string, secret: string
     notes: notesOfPage(scope),
     server,
     secret,
-    linkTo: (named) => linkTo(named, as),
+    linkTo,
+    onNavigation,
     async open(about, begin) {
       const earlySocket = unusedSocket
       unusedSocket = null

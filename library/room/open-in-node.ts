@@ -5,9 +5,9 @@ import type { RoomInFolder } from '../../server/keeper/room-store.ts'
 import { deferred, localSignaling } from '../../server/keeper/local-signaling.ts'
 import { ServerMember } from '../../server/keeper/headless-member.ts'
 import { ROOMS, type JoinRequest } from '../../shared/signaling.ts'
-import { isSecret } from '../../shared/wire/share-link.ts'
 import { systemClock } from '../../shared/adapters/clock.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
+import { formatRoomLink, linkError, parseLink, type RoomLink } from './link.ts'
 import { NodeMember, type StartMember } from './node-member.ts'
 import { openRoomIn, type RoomEnvironment } from './open.ts'
 import type { UntypedRoomOptions } from './options.ts'
@@ -24,7 +24,8 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   // Without a folder, every call is another person anyway.
   if (folder !== undefined && (options.as ?? null) !== null)
     throw new Error('In Node, the `folder` is the person. Give each its own, without `as`.')
-  const { page, secret } = readAddress(link)
+  const address = readAddress(link)
+  const { page, secret } = address
   const url = typeof server === 'string' ? serverFolder(server, page) : page
   const { opening, latest, note, close } = folder === undefined ? inMemory(secret === null) : await inFolder(folder)
   const { ports } = opening
@@ -33,7 +34,7 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
     notes: new Map(),
     server: url,
     secret: secret ?? latest,
-    linkTo: (named) => new URL(`#${named}`, page).href,
+    linkTo: (named) => formatRoomLink(address, named),
     async open(about, begin) {
       const signalingOptions =
         typeof server === 'string'
@@ -76,11 +77,12 @@ async function inFolder(folder: string): Promise<RoomInFolder> {
   return useFolder(folder)
 }
 
-function readAddress(link: string): { readonly page: string; readonly secret: string | null } {
-  const [page = '', secret = ''] = link.split('#')
+function readAddress(link: string): RoomLink {
+  const [page = ''] = link.split('#')
   if (!URL.canParse(page))
     throw new Error(`In Node, openRoom needs the address of a page as its \`link\`, for example http://localhost:3000/. It has "${link}".`)
-  if (secret !== '' && !isSecret(secret))
-    throw new Error(`"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`)
-  return { page, secret: secret === '' ? null : secret }
+  const parsed = parseLink(link.includes('#') ? link : `${link}#`)
+  if (parsed === null)
+    throw linkError(`"${link}" is no link of a room. Copy the whole link, or give only what is before the # for a new room.`)
+  return parsed
 }

@@ -37,7 +37,9 @@ export interface RoomEnvironment {
   readonly server: string
   /** The secret of the room's link. Null to create a new room. */
   readonly secret: string | null
-  linkTo(secret: string): string
+  linkTo(this: void, secret: string): string
+  /** Calls the listener when the result of `linkTo` may have changed. Returns a function that stops this. */
+  onNavigation?(listener: () => void): () => void
   /** `begin` may be passed an additional change listener. */
   open(about: RoomOpening, begin: (options: SupervisorOptions, changed?: () => void) => Promise<RoomClient>): Promise<OpenRoom>
 }
@@ -123,6 +125,7 @@ export class RoomMember {
     await member.#connect()
     member.#scheduler.start(() => member.client, rules)
     member.onLeave.push(() => member.#scheduler.stop())
+    if (place.onNavigation) member.onLeave.push(place.onNavigation(() => member.#handles.forEach((handle) => handle.changed())))
     member.#answers = trackAnswers(member, rules)
     member.#changed()
     clock.wake(
@@ -142,7 +145,7 @@ export class RoomMember {
     return this.#leaving
   }
 
-  addHandle({ start }: UntypedRoomOptions): RoomHandle {
+  addHandle({ start }: UntypedRoomOptions, linkTo = this.#place.linkTo): RoomHandle {
     const client = (): RoomClient => this.client
     const handle: RoomHandle = new RoomHandle({
       get client() {
@@ -155,7 +158,8 @@ export class RoomMember {
       me: this.#me,
       clock: this.#place.ports.clock,
       names: this.#names,
-      link: this.#place.linkTo(this.secret),
+      secret: this.secret,
+      link: () => linkTo(this.secret),
       submit: (bytes) => this.#answers!.submit(bytes), // Set before `open` resolves.
       now: () => this.#scheduler.now(this.client),
       leave: () => this.#release(handle),
@@ -166,7 +170,7 @@ export class RoomMember {
   }
 
   /** Adds a handle for a further call of `openRoom`, whose options replace the earlier ones, as a hot reload needs (O17). */
-  async reopen(options: UntypedRoomOptions): Promise<RoomHandle> {
+  async reopen(options: UntypedRoomOptions, linkTo = this.#place.linkTo): Promise<RoomHandle> {
     const [rules, next] = [this.#rules, rulesOf(options)]
     const isNewVersion = next.version !== rules.version
     const isHotUpdate = devtools()?.isUpdating === true
@@ -188,7 +192,7 @@ export class RoomMember {
     else if (this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, next, isHotUpdate ? {} : merged)
     else Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
     this.#holders.delete(options)
-    const handle = this.addHandle(options)
+    const handle = this.addHandle(options, linkTo)
     this.client.host.resendHello()
     this.#changed()
     return handle
@@ -198,7 +202,10 @@ export class RoomMember {
   async whenReady(handle: RoomHandle, start: object): Promise<UntypedRoom> {
     await handle.waitForState()
     const { room } = handle
-    if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) this.#otherApps.checkState(start, room.state)
+    if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
+      this.#otherApps.checkState(start, room.state)
+      devtools()?.opened?.(start, room.state)
+    }
     return room
   }
 

@@ -14,7 +14,7 @@ import type { Room } from './types.ts'
 
 export type UntypedRoom = Room<object, object, object>
 type Listener = (room: UntypedRoom) => void
-type RoomMethods = Omit<UntypedRoom, keyof RoomView>
+type RoomMethods = Omit<UntypedRoom, keyof RoomView | 'link'>
 
 export interface RoomHandleOptions {
   readonly client: RoomClient
@@ -22,7 +22,9 @@ export interface RoomHandleOptions {
   readonly start: unknown
   readonly clock: Clock
   readonly names: KnownPeople
-  readonly link: string
+  readonly secret: string
+  /** The share link, which may follow the page's URL. */
+  link(this: void): string
   /** This user's person id. `shown` is their presence. */
   readonly me: string
   readonly shown: Presence
@@ -44,8 +46,8 @@ export class RoomHandle {
   readonly #pending = new Set<() => void>()
   readonly #listeners = new Set<Listener>()
   readonly #snapshots = new WeakMap<RoomView, UntypedRoom>()
-  /** The view of which listeners were last notified. */
-  #published: RoomView
+  /** The snapshot of which listeners were last notified. */
+  #published: UntypedRoom
   /** The cached view, null after a change. Cached because apps read the room's getters many times per render. */
   #cachedView: RoomView | null = null
   #isDue = false
@@ -53,7 +55,7 @@ export class RoomHandle {
   #hasLeft = false
 
   constructor(options: RoomHandleOptions) {
-    const { rules, link } = options
+    const { rules, secret, link } = options
     this.#options = options
     this.#viewBuilder = new RoomViewBuilder(options, () => this.changed())
     this.#catchUp = new CatchUp(options, () => this.changed())
@@ -64,14 +66,14 @@ export class RoomHandle {
       subscribe: (listener) => this.#subscribe(listener),
       getSnapshot: () => this.#snapshot(),
       now: () => options.now(),
-      link,
+      secret,
       leave: () => {
         this.#hasLeft = true
         return options.leave().finally(() => this.#pending.forEach((abandon) => abandon()))
       },
     }
-    this.#published = this.#view()
-    this.room = roomOf(this.#methods, () => this.#view())
+    this.#published = this.#snapshot()
+    this.room = roomOf(this.#methods, () => this.#view(), link)
   }
 
   /** Invalidates the view. Changes before the next microtask cause a single notification. */
@@ -83,8 +85,8 @@ export class RoomHandle {
       this.#isDue = false
       this.#catchUp.update()
       this.#upgrade()
-      if (this.#view() === this.#published) return
-      this.#published = this.#view()
+      if (this.#snapshot() === this.#published) return
+      this.#published = this.#snapshot()
       for (const listener of this.#listeners) this.#notify(listener)
     })
   }
@@ -101,7 +103,9 @@ export class RoomHandle {
 
   #snapshot(): UntypedRoom {
     const view = this.#view()
-    if (!this.#snapshots.has(view)) this.#snapshots.set(view, Object.freeze({ ...this.#methods, ...view }) as UntypedRoom)
+    const link = this.#options.link()
+    if (this.#snapshots.get(view)?.link !== link)
+      this.#snapshots.set(view, Object.freeze({ ...this.#methods, ...view, link }) as UntypedRoom)
     return this.#snapshots.get(view)!
   }
 
@@ -172,10 +176,20 @@ function throwAsync(error: unknown): void {
 }
 
 /** The live room object, whose getters always return the newest view. */
-function roomOf(methods: RoomMethods, getView: () => RoomView): UntypedRoom {
+function roomOf(methods: RoomMethods, getView: () => RoomView, getLink: () => string): UntypedRoom {
   const parts = ['state', 'optimistic', 'people', 'me', 'waiting', 'online'] as const
   const getters = parts.map((part) => [part, { enumerable: true, get: () => getView()[part] }] as const)
-  return Object.freeze(Object.defineProperties({ ...methods }, Object.fromEntries(getters))) as UntypedRoom
+  return Object.freeze(
+    Object.defineProperties(
+      {
+        ...methods,
+        get link() {
+          return getLink()
+        },
+      },
+      Object.fromEntries(getters),
+    ),
+  ) as UntypedRoom
 }
 
 type RunCommand = (name: string, given: readonly unknown[]) => Promise<unknown>

@@ -88,8 +88,9 @@ export interface RoomOptions<
   /** Opens the room as a separate person with separate storage, so that one browser can hold several players. Any non-empty name. */
   readonly as?: string
   /**
-   * A room's share link, or '' to create a room. If omitted, the fragment of the page's URL names the room. Required in Node, where a page
-   * URL without a fragment opens the room in `folder`, or creates one.
+   * A room's share link, its secret, or a hash route such as `#/board/<secret>`. Without a secret, as in '', '/play' or '#/board/', a room
+   * is created. If omitted, the fragment of the page's URL names the room. Node requires an absolute URL, and without a secret opens the
+   * room in `folder` if there is one. A malformed link is rejected with `code: 'link'`.
    */
   readonly link?: string
   /**
@@ -181,8 +182,10 @@ export interface Room<State, Commands, Me> {
   getSnapshot(this: void): Room<State, Commands, Me>
   /** The room's clock, in ms since 1970: an estimate of the `now` that a command would get. Use it for countdowns. */
   now(this: void): number
-  /** The share link. Anyone who opens it joins this room. */
+  /** The share link. It has the address of the option `link`, or else the page's current address, including the query. */
   readonly link: string
+  /** The 22 characters of the link that name this room and give full access to it. */
+  readonly secret: string
   /**
    * Leaves the room. Resolves once the other members can continue without this one. Commands that are still pending then reject, although
    * they may take effect.

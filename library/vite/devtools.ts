@@ -85,6 +85,14 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
     get isUpdating() {
       return performance.now() < updatingUntil
     },
+    opened(start, state) {
+      const missing = Array.isArray(start) ? [] : Object.keys(start).filter((key) => !Object.hasOwn(state, key))
+      if (!isLogging || missing.length === 0) return
+      const hint =
+        `This room's state lacks ${missing.join(', ')}. \`start\` applies only to new rooms: choose New room on the players page, ` +
+        'open the page without its secret, or raise `version` and add what is missing in `upgrade`.'
+      logOnce(hint, hint)
+    },
     changed(client, me, unpack) {
       if (!isLogging) return
       players.set(me, frameElement?.getAttribute('data-flotilla-as') ?? undefined)

@@ -23,13 +23,15 @@ export function playersPage(players: readonly string[]): string {
 <style>${STYLE}</style>
 <header><h1>Each frame is another person</h1><a href="">New room</a></header>
 <main></main>
-<template><section><header><h2></h2><button>Open</button></header><p>Waiting for the first player to open a room.</p></section></template>
+<template><section><header><h2></h2><button>Open</button></header><p>Open a room in the first frame, and this player joins it. To start on another page, add <code>?page=play</code> or <code>#/board</code> to the address.</p></section></template>
 <script type="module">(${String(showPlayers)})(${names})</script>
 </html>`
 }
 
 /** Runs in the browser from its source text, so it must use nothing else of this module. `?page=` names another page of the app. */
 function showPlayers(names: readonly string[]): void {
+  /** A secret, alone or in a hash router's route. */
+  const ROOM = /[#/][\w-]{21}[AQgw](?:[/?#]|$)/
   const root = new URL('..', location.href)
   const asked = new URL(new URLSearchParams(location.search).get('page') ?? '', root)
   const page = asked.origin === root.origin ? asked : root
@@ -43,7 +45,7 @@ function showPlayers(names: readonly string[]): void {
       if (isOpen === frame.isConnected) return
       const url = new URL(page)
       url.searchParams.set('as', name)
-      url.hash = location.hash
+      url.hash = location.hash || page.hash
       button.textContent = isOpen ? 'Close' : 'Open'
       note.textContent = `${name} has closed the tab.`
       if (isOpen) note.replaceWith(Object.assign(frame, { src: url.href }))
@@ -54,15 +56,18 @@ function showPlayers(names: readonly string[]): void {
     return setOpen
   })
   addEventListener('hashchange', () => location.reload())
-  if (location.hash !== '') return toggles.forEach((setOpen) => setOpen(true))
+  if (ROOM.test(location.hash)) return toggles.forEach((setOpen) => setOpen(true))
   toggles[0]!(true)
   // The app writes its new room into the address with `replaceState`, which fires no event.
   const timer = setInterval(() => {
     const { hash = '', pathname = '' } = document.querySelector('iframe')?.contentDocument?.location ?? {}
-    if (!/^#[\w-]{22}$/.test(hash)) return
+    if (!ROOM.test(hash)) return
     clearInterval(timer)
     const address = new URL(hash, location.href)
-    if (pathname !== page.pathname) address.searchParams.set('page', (page.pathname = pathname))
+    // `page` is where New room starts.
+    if (pathname !== page.pathname || location.hash !== '')
+      address.searchParams.set('page', pathname + page.search + (location.hash || page.hash))
+    page.pathname = pathname
     history.replaceState(null, '', address)
     toggles.forEach((setOpen) => setOpen(true))
   }, 50)

@@ -142,3 +142,37 @@ test('an app still gets a new room if it removes the fragment and reloads, or ro
   expect(await run(page, 'await room.leave(); return location.hash')).toBe('')
   await page.close()
 })
+
+test("O21: a page that routes to another room's link after openRoom, as under a loader, joins that room", async () => {
+  const [ada, { page }] = [await environment.open('A', 'Ada'), await environment.open('A', 'Ada')]
+  await ada.do('count')
+  const { hash } = new URL(ada.page.url())
+  expect(await linkAfter(page, () => run(page, `history.pushState(null, '', '/play' + location.search + '${hash}')`))).toBe(hash)
+  expect(await run(page, 'return room.do.count()')).toBe(2)
+  await Promise.all([ada.page.close(), page.close()])
+})
+
+test('O21: an app that routes to another room and then opens it is not reloaded', async () => {
+  const [other, { page }] = [await environment.open('C', 'Cy'), await environment.open('C', 'Cy')]
+  const warnings = warningsOf(page)
+  await page.clock.install()
+  await run(page, `history.pushState(null, '', '${other.page.url()}'); window.second = await openRoom(seats)`)
+  await page.clock.runFor(3_000)
+  expect([await run(page, 'return second.link'), warnings]).toEqual([other.page.url(), []])
+  await Promise.all([other.page.close(), page.close()])
+})
+
+test("O21: room.link and its snapshots follow the page's address, while a second handle keeps the address of its `link`", async () => {
+  const { page } = await environment.open('A', 'Ada')
+  const { origin, hash } = new URL(page.url())
+  const statements = `
+    const second = await openRoom({ ...seats, link: '/play${hash}' })
+    let shown
+    room.subscribe((snapshot) => (shown = snapshot))
+    history.pushState(null, '', '/game')
+    await null
+    return [room.link, shown.link, second.link, shown.secret, shown === room.getSnapshot()]`
+  const [game, play] = [`${origin}/game${hash}`, `${origin}/play${hash}`]
+  expect(await run(page, statements)).toEqual([game, game, play, hash.slice(1), true])
+  await page.close()
+})

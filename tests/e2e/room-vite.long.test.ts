@@ -1,5 +1,5 @@
 /** `flotilla/vite` with Vite's real development and preview servers. */
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Frame, Page } from 'playwright-core'
@@ -124,4 +124,31 @@ test('vite preview has signaling and the players page, and the build logs nothin
   const { page, messages } = await visit(playersUrlIn(printed))
   await (await framesOf(page, '3 here'))[0]!.evaluate(() => room.do['add']!(1))
   expect(messages).toEqual([])
+})
+
+test('O21: a hash-routed app with its own HTML shares its route, fills the players page, and logs commands and keys missing from the state', async () => {
+  const { config, printed, save } = await project()
+  writeFileSync(
+    join(config.root!, 'main.js'),
+    `${MAIN.replace('...app,', '...app, link: location.hash,')}; location.hash = '/board/' + room.secret`,
+  )
+  // Like a framework's pages, files in `public` do not pass through `transformIndexHtml`.
+  mkdirSync(join(config.root!, 'public'))
+  writeFileSync(join(config.root!, 'public/own.html'), '<!doctype html><script type="module" src="/game/main.js"></script>')
+  const server = await (await createServer({ ...config, optimizeDeps: { noDiscovery: true }, server: { port: 0 } })).listen()
+  onTestFinished(() => server.close())
+  server.printUrls()
+  const { page, messages } = await visit(`${playersUrlIn(printed)}?page=own.html#/board/`)
+  const ben = (await framesOf(page, '3 here, count 0'))[1]!
+  await ben.evaluate(() => room.do['add']!(2))
+  await expect.poll(() => messages.join()).toContain('Ben: add(2)')
+  const link = await ben.evaluate(() => room.link)
+  expect(link).toMatch(/own\.html#\/board\/[\w-]{22}$/)
+  await shows((await visit(link)).page, '4 here, count 2')
+
+  save(appWith('add() {}').replace('count: 0', 'count: 0, scores: {}'))
+  await expect.poll(() => messages.join()).toMatch(/lacks scores\. .*New room.*`version`/)
+  await page.getByRole('link', { name: 'New room' }).click()
+  await framesOf(page, '3 here, count 0')
+  expect(page.url()).toContain('#/board/')
 })

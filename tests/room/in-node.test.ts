@@ -71,6 +71,15 @@ test('openRoom without a folder creates an in-memory room that a guest can join'
   await Promise.all([room.leave(), guest.leave()])
 })
 
+test("O21: a member in Node keeps the route of a hash router's link, and has the secret in its snapshot", async () => {
+  const link = `${(await page).link}#/board/`
+  const room = await openRoom({ ...APP, link })
+  const guest = await openRoom({ ...APP, link: room.link })
+  expect([guest.link, guest.getSnapshot().secret]).toEqual([link + room.secret, room.secret])
+  expect([await room.do.count(), await guest.do.count()]).toEqual([1, 2])
+  await Promise.all([room.leave(), guest.leave()])
+})
+
 test('openRoom rejects a missing link, a malformed link and an unusable folder with clear messages', async () => {
   const { link } = await page
   await expect(openRoom({ ...APP })).rejects.toThrow('needs the address of a page')

@@ -51,7 +51,21 @@ export async function beginOpening<State extends object>(
   }).begin()
   const names = new KnownPeople(new Map(), ROOM)
   const [submit, leave] = [(bytes: Uint8Array) => client.submit(bytes), () => beforeLeaving().then(() => client.leave())]
-  handle = new RoomHandle({ client, rules, start, clock, names, link: '', me, shown, submit, leave, now: rules.wall, isOnline: () => true })
+  handle = new RoomHandle({
+    client,
+    rules,
+    start,
+    clock,
+    names,
+    secret: '',
+    link: () => '',
+    me,
+    shown,
+    submit,
+    leave,
+    now: rules.wall,
+    isOnline: () => true,
+  })
   const room = handle.room as unknown as Opened<State>['room']
   const opened: Opened<State> = { room, client, atOpening: null }
   void handle.waitForState().then(() => (opened.atOpening = { state: room.state, waiting: room.waiting }))

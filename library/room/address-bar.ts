@@ -1,0 +1,132 @@
+/** Keeps the page's URL and its room in step under any router (O21). */
+import { isSecret } from '../../shared/wire/share-link.ts'
+
+/** How long an app has to leave its room or open the other one, after it has routed to another room's link. */
+const SWITCH_WITHIN_MS = 2_000
+/** A key in `sessionStorage` that tells the next document why it was loaded. */
+const RELOADED = 'flotilla:reloaded-for-room'
+
+interface TrackedRoom {
+  readonly secret: string
+  /** The room was opened from the page's URL. The URL shows the last such room. */
+  readonly isPinned: boolean
+}
+
+const rooms = new Set<TrackedRoom>()
+const listeners = new Set<() => void>()
+/** The URL to which a router navigated before the secret was put back. */
+let routedTo = ''
+/** The secret that the URL had after the last navigation. */
+let lastSecret: string | null = null
+let restoreTimer: ReturnType<typeof setTimeout> | undefined
+let switchTimer: ReturnType<typeof setTimeout> | undefined
+/** False from a reload by `followUrl` until the user's next input, so that an app that routes while it starts cannot loop. */
+let mayReload = true
+let isWatching = false
+
+/** Calls the listener after each navigation within the page. Returns a function that stops this. */
+export function onNavigation(listener: () => void): () => void {
+  watchUrl()
+  listeners.add(listener)
+  return () => void listeners.delete(listener)
+}
+
+/** Notes that the page has this room open or is opening it, so the URL may name it. Returns a function that takes this back. */
+export function allowSecretInUrl(secret: string): () => void {
+  const room = { secret, isPinned: false }
+  rooms.add(room)
+  if (secret === secretInUrl()) clearTimeout(switchTimer)
+  return () => void rooms.delete(room)
+}
+
+/**
+ * Keeps the room's secret in the page's URL, also after in-page navigation. If the URL comes to name another room, the page reloads.
+ * Returns a function that stops this.
+ */
+export function pinSecretInUrl(secret: string): () => void {
+  const [room, { pathname }] = [{ secret, isPinned: true }, location]
+  watchUrl()
+  rooms.add(room)
+  // A router may have arrived at another room's link while this room was opening.
+  if (secretInUrl() === null) writeSecret(secret)
+  else followUrlSoon()
+  return () => {
+    rooms.delete(room)
+    // An app that routes to another page and then leaves expects the router's URL, from which `openRoom` creates a new room.
+    if (pinnedSecret() === undefined && location.pathname !== pathname && location.href === `${routedTo.split('#')[0]}#${secret}`)
+      history.replaceState(history.state, '', routedTo)
+  }
+}
+
+// The full URL, because a bare fragment would resolve against the page's <base>.
+const writeSecret = (secret: string): void => history.replaceState(history.state, '', new URL(`#${secret}`, location.href).href)
+const pinnedSecret = (): string | undefined => [...rooms].findLast(({ isPinned }) => isPinned)?.secret
+const secretInUrl = (): string | null => (isSecret(location.hash.slice(1)) ? location.hash.slice(1) : null)
+const urlNamesOtherRoom = (): boolean => pinnedSecret() !== undefined && secretInUrl() !== null && secretInUrl() !== pinnedSecret()
+
+function watchUrl(): void {
+  if (isWatching) return
+  isWatching = true
+  lastSecret = secretInUrl()
+  try {
+    mayReload = sessionStorage.getItem(RELOADED) === null
+    sessionStorage.removeItem(RELOADED)
+  } catch {
+    // Without storage, `reloadOnce` never reloads.
+  }
+  for (const input of ['click', 'keydown']) addEventListener(input, ({ isTrusted }) => (mayReload ||= isTrusted), { capture: true })
+  addEventListener('beforeunload', () => [restoreTimer, switchTimer].forEach((timer) => clearTimeout(timer)))
+  addEventListener('popstate', handleNavigation)
+  addEventListener('hashchange', () => (urlNamesOtherRoom() ? location.reload() : restoreSecret()))
+  if ('navigation' in window) navigation.addEventListener('currententrychange', handleNavigation)
+  // These methods fire no event, and not every browser has the Navigation API.
+  for (const method of ['pushState', 'replaceState'] as const) {
+    const original = history[method].bind(history)
+    history[method] = (...given) => {
+      original(...given)
+      handleNavigation()
+    }
+  }
+}
+
+function handleNavigation(): void {
+  // Deferred, so that an app can still get a new room by removing the fragment and at once reloading or calling `openRoom`.
+  clearTimeout(restoreTimer)
+  restoreTimer = setTimeout(restoreSecret)
+  if (secretInUrl() !== lastSecret) followUrlSoon()
+  lastSecret = secretInUrl()
+  for (const listener of listeners) listener()
+}
+
+function restoreSecret(): void {
+  const secret = pinnedSecret()
+  if (secret === undefined || secretInUrl() !== null) return
+  routedTo = location.href
+  writeSecret(secret)
+}
+
+function followUrlSoon(): void {
+  clearTimeout(switchTimer)
+  if (urlNamesOtherRoom()) switchTimer = setTimeout(followUrl, SWITCH_WITHIN_MS)
+}
+
+function followUrl(): void {
+  const named = [...rooms].filter(({ secret }) => secret === secretInUrl())
+  if (!urlNamesOtherRoom() || named.some(({ isPinned }) => !isPinned)) return
+  // oxlint-disable-next-line no-console -- only the app's developer can act on this
+  console.warn(
+    'Flotilla: the address names another room than openRoom last opened. Call it after the router has navigated, or give it a `link`.',
+  )
+  // An app that has both rooms open may be switching between them.
+  if (named.length === 0) reloadOnce()
+}
+
+function reloadOnce(): void {
+  if (!mayReload) return
+  try {
+    sessionStorage.setItem(RELOADED, '')
+    location.reload()
+  } catch {
+    // The next document could not tell that it is in a loop.
+  }
+}
