@@ -109,6 +109,9 @@ export class LazyMesh implements Transport, MarkerPort {
   send(tab: TabId, message: Uint8Array, mayBeLost = false): void {
     this.#mesh?.send(tab, message, mayBeLost)
   }
+  broadcastEarly(message: Uint8Array): readonly TabId[] {
+    return this.#mesh?.broadcastEarly(message) ?? []
+  }
   sendEarly(message: Uint8Array): TabId | null {
     return this.#mesh?.sendEarly(message) ?? null
   }

@@ -18,33 +18,57 @@ const TIMEOUT = {
   total: 30_000,
 } as const
 
+interface CatchingMember {
+  readonly client: RoomClient
+  readonly clock: Clock
+  /** True if this call of `openRoom` started the member. The leader's read for a newcomer may predate any later call. */
+  readonly isFirstCall?: boolean
+}
+
 export class CatchUp {
   isDone = false
-  readonly #member: { readonly client: RoomClient; readonly clock: Clock }
+  readonly #member: CatchingMember
   readonly #changed: () => void
   #reader: RoomClient | null = null
   #wake = (): void => {}
 
-  constructor(member: { readonly client: RoomClient; readonly clock: Clock }, changed: () => void) {
+  constructor(member: CatchingMember, changed: () => void) {
     this.#member = member
     this.#changed = changed
   }
 
-  /** Starts a linearizable read, once for each client, because a member that restarts gets a new one (O9). */
+  /** Call after every change. Two reads race: the member's own, and the one that the leader runs for a newcomer. */
   update(): void {
-    const { client } = this.#member
-    if (this.isDone || this.#reader === client) return
+    if (this.isDone) return
+    const { client, isFirstCall = false } = this.#member
+    this.#startOwnRead(client)
+    // A member in Node has no WebRTC to wait for, and a script may rely on its having been admitted.
+    if (isFirstCall && client.host.options.device !== 'server') this.#followJoinRead(client)
+  }
+
+  #followJoinRead({ host, phase, replica, isMoving }: RoomClient): void {
+    if (host.main === null && phase.at !== 'opening') host.joinRead.ask()
+    // While tabs are still connecting, `people` is incomplete.
+    const isComplete = host.options.transport.isConnecting !== true && !isMoving && !replica.isOutdated
+    if (isComplete && host.joinRead.isApplied) this.#finish()
+  }
+
+  /** Once for each client, because a member that restarts gets a new one (O9). */
+  #startOwnRead(client: RoomClient): void {
+    if (this.#reader === client) return
     this.#reader = client
     const read = client.ask(({ host }) => {
       const applied = host.reads.linearizable(() => {})
       host.propose()
       return applied
     })
-    void read.then(() => {
-      this.isDone = true
-      this.#changed()
-      this.#wake()
-    })
+    void read.then(() => this.#finish())
+  }
+
+  #finish(): void {
+    this.isDone = true
+    this.#changed()
+    this.#wake()
   }
 
   /** Resolves when the member has caught up, when no leader can be expected soon, or when `isBlocked` returns true. */

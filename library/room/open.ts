@@ -92,6 +92,8 @@ export class RoomMember {
   readonly #handles = new Set<RoomHandle>()
   /** What keeps this member in the room: handles, and the options of a call that is restarting it. */
   readonly #holders = new Set<object>()
+  /** How many handles this member has had. */
+  #calls = 0
   #me!: string
   #opened: OpenRoom | undefined
   #names!: KnownPeople
@@ -157,6 +159,7 @@ export class RoomMember {
       isOnline: () => this.#online.isOnline,
       me: this.#me,
       clock: this.#place.ports.clock,
+      isFirstCall: this.#calls++ === 0,
       names: this.#names,
       secret: this.secret,
       link: () => linkTo(this.secret),
@@ -218,7 +221,7 @@ export class RoomMember {
         this.#changed()
         changed?.()
       }
-      const options = { ...given, handleClockFrame: this.#scheduler.handleClockFrame }
+      const options = { ...given, roomClock: this.#clock, handleClockFrame: this.#scheduler.handleClockFrame }
       const strategy = roomRecoveryStrategy(replication, rules, this.#me, (loss, isLost) => {
         this.#answers?.handleLoss(isLost)
         reportLoss(rules, loss)

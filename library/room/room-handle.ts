@@ -21,6 +21,8 @@ export interface RoomHandleOptions {
   readonly rules: Rules
   readonly start: unknown
   readonly clock: Clock
+  /** True if this call of `openRoom` started the member. */
+  readonly isFirstCall?: boolean
   readonly names: KnownPeople
   readonly secret: string
   /** The share link, which may follow the page's URL. */

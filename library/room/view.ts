@@ -6,7 +6,7 @@ import type { PeerTab } from '../../shared/host/routes.ts'
 import type { StorageError } from '../../shared/supervisor/storage-errors.ts'
 import type { Phase } from '../../shared/supervisor/options.ts'
 import { configurationOf, leaderOf } from '../../shared/raft/node.ts'
-import { isQuorum, membersOf } from '../../shared/raft/quorum.ts'
+import { isMember, isQuorum, membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
 import { connectedPeople, parsePresence } from '../../shared/room/people.ts'
@@ -119,7 +119,8 @@ export class RoomViewBuilder {
     const { host } = this.#options.client
     const { main, routes } = host
     const leader = main === null ? null : leaderOf(main)
-    if (main === null || leader === null) return !isCaughtUp && isLeaderConnected(host)
+    const isJoining = !isCaughtUp || main === null || !isMember(configurationOf(main), main.id)
+    if (main === null || leader === null) return isJoining && isLeaderConnected(host)
     // A follower need not have links to all voters, so it misses only those whose link it has lost.
     const isUnmet = (voter: string): boolean => leader !== main.id && routes.personOf(voter) === null
     return isQuorum(configurationOf(main), (voter) => this.#isConnected(voter) || isUnmet(voter))

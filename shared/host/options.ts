@@ -1,4 +1,5 @@
 /** The options and events of `Host`. */
+import type { SharedClock } from './join-read.ts'
 import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
@@ -25,6 +26,8 @@ export interface HostOptions {
   readonly app?: (() => string | undefined) | undefined
   /** Rooms only: handles a frame with which members compare their clocks. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** Rooms only. With it, a leader runs a read for each newcomer (I11). */
+  readonly roomClock?: SharedClock | undefined
   /** Gives a command a short label, for cluster panels. */
   readonly words?: CommandLabeler | undefined
   /** False for guests. */

@@ -155,11 +155,23 @@ export class Mesh implements Transport, MarkerPort {
 
   /** Picks a keeper, which is half as far, or else the tab that has been in a small room longest (N18). */
   sendEarly(message: Uint8Array): TabId | null {
-    const tabs = [...this.#peers.keys()].filter((tab) => this.#isSignalingUp && this.#options.isProven(tab))
-    const tab = tabs.find(isKeeper) ?? tabs.find((one) => !this.#topology.isSparse(one))
+    const tabs = this.#earlyTabs()
+    const tab = tabs.find(isKeeper) ?? tabs[0]
     if (tab === undefined) return null
     this.#peers.get(tab)!.sendEarly(message)
     return tab
+  }
+
+  broadcastEarly(message: Uint8Array): readonly TabId[] {
+    const tabs = this.#earlyTabs()
+    for (const tab of tabs) this.#peers.get(tab)!.sendEarly(message)
+    return tabs
+  }
+
+  /** The tabs that may be sent a message before their link is up. */
+  #earlyTabs(): readonly TabId[] {
+    const proven = [...this.#peers.keys()].filter((tab) => this.#isSignalingUp && this.#options.isProven(tab))
+    return proven.filter((tab) => isKeeper(tab) || !this.#topology.isSparse(tab))
   }
 
   farewell(frames: readonly { readonly tab: TabId; readonly message: Uint8Array }[]): void {
@@ -215,7 +227,10 @@ export class Mesh implements Transport, MarkerPort {
       up: (joined) => this.#handleSignalingUp(joined),
       down: () => this.#handleSignalingDown(),
       full: () => this.#handleSignalingDown(true),
-      joined: (tab) => this.#handleJoined(tab),
+      joined: (tab) => {
+        this.#handleJoined(tab)
+        if (this.#options.isProven(tab)) this.#listener?.joined?.(tab)
+      },
       left: (tab) => this.#handleLeft(tab),
       signal: (from, bytes) => this.#handleSignal(from, bytes),
       kept: (status) => this.#setKeepStatus(status),

@@ -40,8 +40,8 @@ export class MeshPeer {
   #isClosed = false
   /** A random number from 0 to 1 that staggers when the peers in a large room seek a relay. */
   #jitter: number | null = null
-  /** The message of `sendEarly`, until a link is up. */
-  #earlyMessage: Uint8Array | null = null
+  /** The messages of `sendEarly`, until a link is up. */
+  readonly #earlyMessages: Uint8Array[] = []
 
   constructor(tab: TabId, owner: MeshPeerOwner) {
     this.tab = tab
@@ -144,7 +144,7 @@ export class MeshPeer {
   /** Opens the relayed connection at once, and sends the message behind its handshake. */
   sendEarly(message: Uint8Array): void {
     if (this.link !== null) return this.link.send(message)
-    this.#earlyMessage = message
+    this.#earlyMessages.push(message)
     this.#owner.relays().allowServer(this.tab)
     this.#relayed.begin()
     this.#relayed.link!.sendEarly(message)
@@ -272,9 +272,8 @@ export class MeshPeer {
 
   #emit(event: MeshPeerEvent): void {
     if (event.type === 'up') {
-      // If the direct link came up first, the early message or its reply was dropped with the relayed connection.
-      if (this.#earlyMessage !== null) this.direct?.send(this.#earlyMessage)
-      this.#earlyMessage = null
+      // If the direct link came up first, an early message or its reply was dropped with the relayed connection.
+      for (const message of this.#earlyMessages.splice(0)) this.direct?.send(message)
     }
     this.#owner.emit(this.tab, event)
   }

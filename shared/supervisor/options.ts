@@ -1,4 +1,5 @@
 /** The ports, options and phases of `NodeSupervisor`. */
+import type { SharedClock } from '../host/join-read.ts'
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
 import type { Recovery } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'
@@ -50,6 +51,8 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly shows?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** Rooms only. With it, a leader runs a read for each newcomer (I11). */
+  readonly roomClock?: SharedClock | undefined
   /** See `HostOptions`. */
   readonly app?: (() => string | undefined) | undefined
   /** See `HostOptions`. */

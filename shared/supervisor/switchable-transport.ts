@@ -68,6 +68,10 @@ export class SwitchableTransport implements Transport {
     return this.#transport.sendEarly?.(message) ?? null
   }
 
+  broadcastEarly(message: Uint8Array): readonly TabId[] {
+    return this.#transport.broadcastEarly?.(message) ?? []
+  }
+
   get isConnecting(): boolean {
     return this.#transport.isConnecting === true
   }
@@ -100,6 +104,7 @@ export class SwitchableTransport implements Transport {
         this.#signaling = state
         this.#listener?.signaling(state)
       },
+      joined: (tab) => this.#listener?.joined?.(tab),
       left: (tab) => this.#listener?.left(tab),
     }
   }

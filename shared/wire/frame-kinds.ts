@@ -18,6 +18,8 @@ export const FRAME_KINDS = [
   'log request',
   'log',
   'clock',
+  'read request',
+  'read reply',
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 

@@ -2,12 +2,12 @@
  * Exact cost counts in virtual time: how often and how much a cluster sends, saves, steps and renders. costs.md has the expected numbers.
  */
 import { expect, test } from 'vitest'
+import { DistantRoom, ROUND_TRIP } from '../room/distant-room.ts'
 import { CountedSimulation } from './counted-tabs.ts'
 import type { Costs, CountedTab } from './counted-tabs.ts'
 
 const ITEMS = 100
 const MANY = 100
-const ROUND_TRIP = 100
 const SECOND = 1_000
 const MINUTE = 60 * SECOND
 /** Longer than the time after which a cluster goes idle. */
@@ -93,7 +93,7 @@ async function roundTrips(): Promise<string> {
   const rows: string[] = []
   const record = async (title: string, startedAt: number, isDone: () => boolean): Promise<void> => {
     await simulation.until(isDone)
-    rows.push(row([title, ((clock.now() - startedAt) / ROUND_TRIP).toFixed(1)]))
+    rows.push(tripsRow(title, clock.now() - startedAt))
   }
   const edit = (title: string, from: CountedTab, to: CountedTab): Promise<void> => {
     const before = leader.applied
@@ -115,8 +115,28 @@ async function roundTrips(): Promise<string> {
   joining.page!.action({ do: 'add', after: null, items: [{ text: 'Tent', done: false }] })
   await record('the same, until its first edit is agreed', openedAt, () => joining.page!.open!.client.proposals.pending().length === 0)
   await record('the same, until it votes', openedAt, () => joining.voters > tabs.length)
-  return [ROUND_TRIPS_HEAD, row(['', 'round trips']), row(['---', '--:']), ...rows, ''].join('\n')
+  return [ROUND_TRIPS_HEAD, row(['', 'round trips']), row(['---', '--:']), ...rows, ...(await roomRoundTrips()), ''].join('\n')
 }
+
+async function roomRoundTrips(): Promise<readonly string[]> {
+  const [active, idle, reordered] = [await DistantRoom.of(3), await DistantRoom.of(3), await DistantRoom.of(3)]
+  const joined = await active.join()
+  await active.add(joined)
+  await idle.clock.pass(UNTIL_IDLE)
+  // The server names the leader's tab last, so the newcomer asks a follower for the log.
+  const { tabs } = reordered.network
+  const [leader] = tabs.values()
+  tabs.delete(leader!.tab)
+  tabs.set(leader!.tab, leader!)
+  return [
+    tripsRow('a newcomer to a room, until `openRoom` resolves', joined.atOpening.ms),
+    tripsRow('the same, if the room is idle', (await idle.join()).atOpening.ms),
+    tripsRow('the same, if a follower sends the log', (await reordered.join()).atOpening.ms),
+    tripsRow('a newcomer to a room, until its first command is agreed', active.clock.now() - joined.calledAt),
+  ]
+}
+
+const tripsRow = (title: string, ms: number): string => row([title, (ms / ROUND_TRIP).toFixed(1)])
 
 /** Returns three voting tabs, the leader first. */
 async function settled(roundTrip?: number): Promise<{ readonly simulation: CountedSimulation; readonly tabs: readonly CountedTab[] }> {

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { RoomMember, type RoomEnvironment } from '../../library/room/open.ts'
 import type { UntypedRoomOptions } from '../../library/room/options.ts'
-import type { UntypedRoom } from '../../library/room/room-handle.ts'
+import type { RoomHandle, UntypedRoom } from '../../library/room/room-handle.ts'
 import { MemoryMachine } from '../../shared/adapters/memory-locks.ts'
 import { portsInMemory } from '../../shared/adapters/memory-storage.ts'
 import { openLink } from '../../shared/supervisor/connect.ts'
@@ -14,6 +14,7 @@ export const COUNTER: UntypedRoomOptions = { start: { count: 0 }, commands: { ad
 
 export interface MeshedMember {
   readonly member: RoomMember
+  readonly handle: RoomHandle
   readonly room: UntypedRoom
   readonly ports: SupervisorPorts
 }
@@ -47,7 +48,8 @@ export class MeshedRooms {
     }
     const member = await this.settle(RoomMember.open(place, options))
     this.#secret = member.secret
-    return { member, room: member.addHandle(options).room, ports }
+    const handle = member.addHandle(options)
+    return { member, handle, room: handle.room, ports }
   }
 
   async until(condition: () => boolean): Promise<void> {

@@ -1,0 +1,121 @@
+/**
+ * The leader of a room runs a linearizable read on behalf of a newcomer, whose own read would have to wait for admission (I11). The read
+ * starts when the leader first hears of the tab, so it covers what was agreed before that tab got its id, and nothing later.
+ */
+import { LIMITS } from '../limits.ts'
+import type { Index } from '../raft/types.ts'
+import { decodeReadReply, decodeReadRequest, encodeReadReply, encodeReadRequest, type JoinReadReply } from '../wire/join-read.ts'
+import type { HostContext } from './host-context.ts'
+import type { Millis, TabId } from './ports.ts'
+import type { Reads } from './reads.ts'
+
+/** The room's clock. It travels with the read index, so that it is right as soon as the room opens (O15). */
+export interface SharedClock {
+  now(atLeast: Millis): Millis
+  adjust(time: Millis, roundTrip: Millis): void
+}
+
+/** The newcomer's side. Nothing is resent, because the newcomer's own read is the fallback. */
+export class JoinRead {
+  readonly #host: HostContext
+  readonly #changed: () => void
+  readonly #askedAt = new Map<TabId, Millis>()
+  #hasBroadcast = false
+  #reply: JoinReadReply | null = null
+
+  constructor(host: HostContext, changed: () => void) {
+    this.#host = host
+    this.#changed = changed
+  }
+
+  /** True once this tab has applied the leader's read index. The log may have come from a follower that was behind. */
+  get isApplied(): boolean {
+    const { cluster, options } = this.#host
+    return this.#reply?.cluster === cluster && options.replica.lastApplied >= this.#reply.index
+  }
+
+  /** Asks the tabs that have not been asked yet, because any of them may lead. */
+  ask(): void {
+    if (this.#reply !== null || this.#askedAt.size >= LIMITS.roomTabs) return
+    const { routes, traffic, options } = this.#host
+    const [request, now] = [encodeReadRequest({}), options.clock.now()]
+    const early = this.#hasBroadcast ? [] : (options.transport.broadcastEarly?.(request) ?? [])
+    this.#hasBroadcast ||= early.length > 0
+    for (const tab of early) if (!this.#askedAt.has(tab)) this.#askedAt.set(tab, now)
+    for (const { tab } of routes.peers) {
+      if (this.#askedAt.has(tab)) continue
+      this.#askedAt.set(tab, now)
+      traffic.send(tab, request)
+    }
+  }
+
+  handleFrame(tab: TabId, frame: Uint8Array): void {
+    const { cluster, traffic, options } = this.#host
+    const read = decodeReadReply(frame)
+    if (!read.ok) return traffic.count(`read: ${read.error.type}`)
+    const askedAt = this.#askedAt.get(tab)
+    if (askedAt === undefined || this.#reply !== null || read.value.cluster !== cluster) return
+    this.#reply = read.value
+    options.roomClock?.adjust(read.value.time, Math.max(0, options.clock.now() - askedAt - read.value.heldMs))
+    this.#changed()
+  }
+}
+
+type ReadingHost = HostContext & { readonly reads: Reads; propose(): void }
+
+interface NewcomerRead {
+  /** Null until the read has completed. */
+  index: Index | null
+  /** When the request arrived. Null before. */
+  askedAt: Millis | null
+}
+
+/** The leader's side. */
+export class JoinReadServer {
+  readonly #host: ReadingHost
+  readonly #reads = new Map<TabId, NewcomerRead>()
+
+  constructor(host: ReadingHost) {
+    this.#host = host
+  }
+
+  /** The signaling server announces a tab a round trip before its request arrives, which is as long as the read takes. */
+  begin(tab: TabId): void {
+    const { main, reads, options } = this.#host
+    if (options.roomClock === undefined || main?.role.name !== 'leader' || this.#reads.has(tab)) return
+    if (this.#reads.size >= LIMITS.roomTabs && !this.#evictCompleted()) return
+    const read: NewcomerRead = { index: null, askedAt: null }
+    this.#reads.set(tab, read)
+    const confirmed = reads.linearizable(() => options.replica.lastApplied)
+    void confirmed.then((index) => {
+      read.index = index
+      this.#reply(tab, read)
+    })
+    this.#host.propose()
+  }
+
+  handleFrame(tab: TabId, frame: Uint8Array): void {
+    const { traffic, options } = this.#host
+    const request = decodeReadRequest(frame)
+    if (!request.ok) return traffic.count(`read: ${request.error.type}`)
+    this.begin(tab)
+    const read = this.#reads.get(tab)
+    if (read === undefined) return
+    read.askedAt ??= options.clock.now()
+    this.#reply(tab, read)
+  }
+
+  #reply(tab: TabId, { index, askedAt }: NewcomerRead): void {
+    const { cluster, traffic, options } = this.#host
+    if (index === null || askedAt === null || cluster === null || options.roomClock === undefined) return
+    this.#reads.delete(tab)
+    const time = Math.round(options.roomClock.now(0))
+    traffic.send(tab, encodeReadReply({ cluster, index, time, heldMs: Math.floor(options.clock.now() - askedAt) }))
+  }
+
+  /** Returning members and older builds never ask for their read. Returns false if all reads are pending. */
+  #evictCompleted(): boolean {
+    const oldest = [...this.#reads].find(([, { index }]) => index !== null)
+    return oldest !== undefined && this.#reads.delete(oldest[0])
+  }
+}
