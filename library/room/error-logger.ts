@@ -5,7 +5,7 @@ export function errorLogger(): (message: string, thrown?: unknown) => void {
   const logged = new Set<string>()
   return (message, thrown) => {
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
-    if (!logged.has(message)) console.error('Flotilla:', message, ...(thrown === undefined ? [] : [thrown]))
+    if (!logged.has(message)) console.error(`Flotilla: ${message}`, ...(thrown === undefined ? [] : [thrown]))
     logged.add(message)
   }
 }

@@ -52,7 +52,7 @@ test.each([...TASKS, ['upgrade', { upgrade: readPoints }] as const])(
     const rooms = await Rooms.begin(start, { commands, ...task, report: errorLogger() })
     await rooms.submitAndWait(await rooms.tab(rooms.first, 'ada', { version: 2 }), 'set', null, 2)
     await rooms.pass(3_000)
-    expect(logged.mock.calls).toEqual([['Flotilla:', expect.stringContaining('failed'), BUG]])
+    expect(logged.mock.calls).toEqual([[expect.stringContaining('failed'), BUG]])
   },
 )
 

@@ -48,5 +48,5 @@ test('the next leader fires the timer of a leader that has left, and tells onPeo
   expect(ben.state.reveals).toHaveLength(1)
   expect(ben.state.reveals[0]).toBeGreaterThanOrEqual(0)
   expect(ben.now()).toBeGreaterThan(endsAt)
-  expect(errors.mock.calls).toEqual([['Flotilla:', 'fail failed: Out of questions', new Error('Out of questions')]])
+  expect(errors.mock.calls).toEqual([['Flotilla: fail failed: Out of questions', new Error('Out of questions')]])
 }, 60_000)
