@@ -1,18 +1,21 @@
 /** Delays `room.leave()` in a page while a newcomer is about to get its vote, because the farewell hands over only to a voter (L14). */
 import type { Host } from '../../shared/host/host.ts'
 import type { Millis } from '../../shared/host/ports.ts'
+import { isNeeded } from '../../shared/keeper/headless-member.ts'
 import { reaches } from '../../shared/replica/levels.ts'
 
 /** A newcomer may never catch up, for example if its storage is full. */
 const PROMOTED_WITHIN: Millis = 2_000
 const POLL_MS: Millis = 20
 
-/** Calls `leave`, and does so synchronously unless there is a newcomer to wait for. */
+/** Calls `leave`, and does so synchronously unless there is a successor to wait for. A screen hands over like a keeper in Node. */
 export async function leaveWithSuccessor(client: { readonly host: Host }, leave: () => void): Promise<void> {
-  const { clock } = client.host.options
+  const { clock, screen, votes } = client.host.options
+  const isScreen = votes && screen?.() === 'leaving'
+  if (isScreen) client.host.announce()
+  const mustWait = isScreen ? isNeeded : isPromotionPending
   const deadline = clock.now() + PROMOTED_WITHIN
-  while (isPromotionPending(client.host) && clock.now() < deadline)
-    await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
+  while (mustWait(client.host) && clock.now() < deadline) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
   leave()
 }
 

@@ -68,6 +68,7 @@ function environmentOf(server: string, scope: string, linkTo: RoomEnvironment['l
   return {
     ports,
     notes: notesOfPage(scope),
+    isPage: true,
     server,
     secret,
     linkTo,

@@ -14,6 +14,7 @@ import { Scheduler } from '../../shared/room/scheduler.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { ReplicaSettings } from '../../shared/host/hosted-replica.ts'
 import { reportLoss, trackAnswers, type AnswerListener } from './changed-answer.ts'
+import { KeeperOption } from './keeper-option.ts'
 import { KnownPeople, type Notes } from './known-people.ts'
 import { RoomHandle, type UntypedRoom } from './room-handle.ts'
 import { warnOfNoServer } from './server-address.ts'
@@ -33,6 +34,8 @@ export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'setti
 export interface RoomEnvironment {
   readonly ports: SupervisorPorts
   readonly notes: Notes
+  /** Only a page can be the room's screen. */
+  readonly isPage?: boolean
   /** The folder of the signaling server, with a slash at the end. */
   readonly server: string
   /** The secret of the room's link. Null to create a new room. */
@@ -94,6 +97,7 @@ export class RoomMember {
   readonly #holders = new Set<object>()
   /** How many handles this member has had. */
   #calls = 0
+  readonly #keeper: KeeperOption
   #me!: string
   #opened: OpenRoom | undefined
   #names!: KnownPeople
@@ -102,6 +106,7 @@ export class RoomMember {
 
   private constructor(place: RoomEnvironment, options: UntypedRoomOptions) {
     this.#place = place
+    this.#keeper = new KeeperOption(place, options, () => this.client.host.announce())
     const own = { wall: () => place.ports.clock.wall(), clock: this.#clock, people: this.#scheduler.people, report: errorLogger() }
     this.#rules = { ...rulesOf(options), ...own }
     this.#otherApps.adopt(this.#rules.version, options.commands)
@@ -147,14 +152,14 @@ export class RoomMember {
     return this.#leaving
   }
 
-  addHandle({ start }: UntypedRoomOptions, linkTo = this.#place.linkTo): RoomHandle {
+  addHandle(options: UntypedRoomOptions, linkTo = this.#place.linkTo): RoomHandle {
     const client = (): RoomClient => this.client
     const handle: RoomHandle = new RoomHandle({
       get client() {
         return client()
       },
       rules: this.#rules,
-      start: plain(start, 'start'),
+      start: plain(options.start, 'start'),
       shown: this.#presence,
       isOnline: () => this.#online.isOnline,
       me: this.#me,
@@ -169,6 +174,8 @@ export class RoomMember {
     })
     this.#handles.add(handle)
     this.#holders.add(handle)
+    this.#keeper.add(handle, options)
+    this.#keeper.update(this.#holders)
     return handle
   }
 
@@ -221,7 +228,7 @@ export class RoomMember {
         this.#changed()
         changed?.()
       }
-      const options = { ...given, roomClock: this.#clock, handleClockFrame: this.#scheduler.handleClockFrame }
+      const options = { ...given, screen: this.#keeper.state, roomClock: this.#clock, handleClockFrame: this.#scheduler.handleClockFrame }
       const strategy = roomRecoveryStrategy(replication, rules, this.#me, (loss, isLost) => {
         this.#answers?.handleLoss(isLost)
         reportLoss(rules, loss)
@@ -234,6 +241,7 @@ export class RoomMember {
   async #restart(options: UntypedRoomOptions): Promise<void> {
     const stopped = this.client
     this.#holders.add(options)
+    this.#keeper.beginLeaving()
     await this.#opened?.leave()
     // Only now, because the old node may lead until it has left.
     Object.assign(this.#rules, rulesOf(options))
@@ -254,6 +262,7 @@ export class RoomMember {
 
   async #release(handle: RoomHandle): Promise<void> {
     this.#holders.delete(handle)
+    this.#keeper.update(this.#holders)
     if (this.#holders.size > 0) return void this.#handles.delete(handle)
     if (this.#leaving === undefined) {
       for (const listener of this.onLeave) listener()

@@ -5,7 +5,7 @@ import type { Command, RoomOptions } from './types.ts'
 export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object>
 
 const CALLBACKS = ['upgrade', 'onPeople', 'onChangedAnswer', 'onLostChanges'] as const
-const KNOWN: readonly string[] = ['start', 'commands', 'timers', 'me', 'as', 'version', 'link', 'server', 'folder', ...CALLBACKS]
+const KNOWN: readonly string[] = ['start', 'commands', 'timers', 'me', 'as', 'version', 'link', 'server', 'folder', 'keeper', ...CALLBACKS]
 
 /** Throws an error that names the invalid option. An unknown option only gets a warning, because apps spread their own objects. */
 export function checkOptions(options: UntypedRoomOptions): void {

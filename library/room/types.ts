@@ -103,6 +103,11 @@ export interface RoomOptions<
    * room.
    */
   readonly folder?: string
+  /**
+   * In a browser: this tab leads and keeps the room going however many phones sleep, as a party game's big screen should. In return, the
+   * room waits while this tab is gone. The tab is listed in `people` only if it shows something. In Node, use `folder`.
+   */
+  readonly keeper?: boolean
 }
 
 /** A person's presence and id. All tabs of one browser are one person. */

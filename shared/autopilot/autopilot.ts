@@ -225,9 +225,13 @@ function demote(cluster: LeaderClusterStatus): AutopilotAction | null {
   return null
 }
 
-/** True if there are several machines and the member's machine has another voter that is not silent. Never true for the leader. */
+/**
+ * True if there are several machines and the member's machine has another voter that is not silent. Never true for the leader, nor for a
+ * keeper, which takes the vote from the other tabs of its browser.
+ */
 function isSecondOnMachine(cluster: LeaderClusterStatus, { node: member, machine }: Member): boolean {
   if (!cluster.isShared || member === cluster.node.id) return false
+  if (isKeeper(cluster, member)) return false
   return cluster.inForce.voters.some((other) => other.machine === machine && other.node !== member && !isSilent(cluster, other))
 }
 

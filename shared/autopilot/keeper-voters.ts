@@ -1,9 +1,10 @@
 /**
  * Chooses the voters while a keeper leads (A17). With three fixed voters, the keeper could commit nothing once two phones went to sleep. So
  * other machines vote only in pairs, and only while in use. With one phone, the keeper is the only voter. With two phones in use there are
- * three voters, and the phones keep a majority if the keeper fails.
+ * three voters, and the phones keep a majority if the keeper fails. A room with a screen gives that up, so that it never waits for a phone
+ * (O22).
  */
-import type { Member, Millis } from '../raft/types.ts'
+import type { Member, Millis, NodeId } from '../raft/types.ts'
 import { committableChange, couldVote, isKeeper, isLive, lastContact, unresponsiveSince, tabOf } from './member-health.ts'
 import type { AutopilotAction, LeaderClusterStatus } from './member-health.ts'
 
@@ -11,8 +12,12 @@ import type { AutopilotAction, LeaderClusterStatus } from './member-health.ts'
 export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction | null {
   const { inForce, node } = cluster
   const others = inForce.voters.filter((voter) => voter.node !== node.id)
-  const staying = others.filter((voter) => isEligibleVoter(cluster, voter))
-  const candidates = onePerMachine(inForce.learners.filter((learner) => isEligibleLearner(cluster, learner))).filter(
+  const voters = others.filter((voter) => isEligibleVoter(cluster, voter))
+  const eligible = [...voters, ...inForce.learners.filter((learner) => isEligibleLearner(cluster, learner))]
+  const allowed = cluster.tabs.some(({ isScreen }) => isScreen === true) ? withKeeperMajority(cluster, eligible) : eligible
+  // A surplus voter stays until the ineligible ones are demoted, because those changes may need its ack.
+  const staying = voters.length < others.length ? voters : voters.filter((voter) => allowed.includes(voter))
+  const candidates = onePerMachine(allowed.filter((member) => !voters.includes(member))).filter(
     ({ machine }) => !others.some((voter) => voter.machine === machine),
   )
   const most = Math.min(staying.length + candidates.length, cluster.votersMax - 1)
@@ -31,11 +36,22 @@ export function assignVoterPairs(cluster: LeaderClusterStatus): AutopilotAction 
   return committableChange(cluster, { voters: [...inForce.voters, next], learners }, next.node, -Infinity)
 }
 
+/** The members that may vote beside the leader if the keepers alone must be a majority: one for each machine, keepers first. */
+function withKeeperMajority(cluster: LeaderClusterStatus, eligible: readonly Member[]): readonly Member[] {
+  const own = tabOf(cluster, cluster.node.id)?.main.machine
+  const elsewhere = eligible.filter(({ machine }) => machine !== own)
+  const keepers = onePerMachine(elsewhere.filter(({ node }) => isAlwaysOn(cluster, node)))
+  return onePerMachine([...keepers, ...elsewhere]).slice(0, Math.min(2 * keepers.length, cluster.votersMax - 1))
+}
+
+const isAlwaysOn = (cluster: LeaderClusterStatus, member: NodeId): boolean =>
+  isKeeper(cluster, member) || tabOf(cluster, member)?.isScreen === true
+
 /** A visible, live voter keeps its vote while any tab is in use, so that a pause in one tab causes no membership change. */
 function isEligibleVoter(cluster: LeaderClusterStatus, voter: Member): boolean {
   const isListUsed = cluster.tabs.some(({ isUsed }) => isUsed === true)
   const tab = tabOf(cluster, voter.node)
-  return (isKeeper(cluster, voter.node) || (tab?.seen === true && isListUsed)) && isLive(cluster, voter.node)
+  return (isAlwaysOn(cluster, voter.node) || (tab?.seen === true && isListUsed)) && isLive(cluster, voter.node)
 }
 
 /**
@@ -52,7 +68,7 @@ function demotionReasonAt(cluster: LeaderClusterStatus, { node }: Member): Milli
 /** True if the learner could vote and is either a keeper or a visible tab in use. */
 function isEligibleLearner(cluster: LeaderClusterStatus, learner: Member): boolean {
   const tab = tabOf(cluster, learner.node)
-  return (isKeeper(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
+  return (isAlwaysOn(cluster, learner.node) || (tab?.seen === true && tab.isUsed === true)) && couldVote(cluster, learner)
 }
 
 function onePerMachine(members: readonly Member[]): readonly Member[] {

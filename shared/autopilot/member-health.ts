@@ -23,6 +23,8 @@ export interface TabReport {
   readonly isUsed?: boolean
   /** The tab is a keeper that is staying. Before it stops, a keeper reports itself as not visible. */
   readonly isKeeper?: boolean
+  /** The tab is a screen: a page that keeps its room (O22). `isKeeper` is false while it defers to a keeper on a server. */
+  readonly isScreen?: boolean
   /** The tab is a list's keeper that is about to leave (A18). */
   readonly isLeaving?: boolean
 }

@@ -1,6 +1,7 @@
 /** Runs the autopilot on the leader, about twice per heartbeat interval, with what the other tabs reported. */
 import { autopilot, handOver } from '../autopilot/autopilot.ts'
 import { AUTOPILOT, type AutopilotAction, type AutopilotContext, type TabReport } from '../autopilot/member-health.ts'
+import { rankKeepers } from '../autopilot/room-keepers.ts'
 import type { Farewell } from '../raft/messages.ts'
 import { configurationOf } from '../raft/node.ts'
 import type { RaftNode } from '../raft/node.ts'
@@ -74,7 +75,7 @@ export class AutopilotDriver {
     const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
     const around = {
       now,
-      tabs: applied.completing === undefined ? tabs() : tabs().map(asStaying),
+      tabs: applied.completing === undefined ? tabs() : rankKeepers(tabs().map(asStaying)),
       farewells: this.#farewells,
       votersMax,
       membersMax,
@@ -134,7 +135,8 @@ export function tabsSeen(own: Hello, since: Millis, peers: Routes['peers']): rea
 }
 
 /** A tab as the autopilot sees it. Null if it hosts no node. */
-function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device }: Hello, since: Millis, saidAt: Millis): TabReport | null {
+function tabSeen(hello: Hello, since: Millis, saidAt: Millis): TabReport | null {
+  const { hosted, machine, levels, votes, late, seen, activity, device, screen } = hello
   const main = hosted[0]
   if (main === undefined) return null
   return {
@@ -146,6 +148,7 @@ function tabSeen({ hosted, machine, levels, votes, late, seen, activity, device 
     seen,
     isUsed: activity === 'active',
     isKeeper: device === 'server' && seen === true,
+    isScreen: screen === true && seen === true,
     isLeaving: isLeavingServer({ device, seen }),
   }
 }

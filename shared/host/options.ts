@@ -10,6 +10,8 @@ import type { Proposals } from './proposals.ts'
 import type { Stopped } from './node-runner.ts'
 import type { Transition } from './transition.ts'
 
+export type ScreenState = 'keeping' | 'leaving'
+
 export interface HostOptions {
   readonly tab: TabId
   readonly machine: MachineId
@@ -20,6 +22,8 @@ export interface HostOptions {
   readonly asks?: (() => TabId | undefined) | undefined
   /** True if the tab is visible. Call `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
+  /** Whether this page is its room's screen (O22); undefined if it is not. Call `announce` when this changes. */
+  readonly screen?: (() => ScreenState | undefined) | undefined
   /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly shows?: (() => string | undefined) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */

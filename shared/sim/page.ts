@@ -1,4 +1,5 @@
 /** One simulated page load: a list's real client code on simulated ports. The tab outlives the page. */
+import type { ScreenState } from '../host/options.ts'
 import type { Millis, NodeId, TabId, MachineId } from '../host/ports.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Transition } from '../host/transition.ts'
@@ -54,6 +55,8 @@ export interface BrowserTab {
   olderLevel?: number
   /** The tab is not visible. */
   isHidden?: boolean
+  /** Set if the tab opens its room with `keeper: true`. */
+  screen?: ScreenState | undefined
 }
 
 /** The environment of a page, and the callbacks that observe it. */
@@ -144,6 +147,7 @@ export class SimPage implements Station {
       restAfter: owner.profile.restAfter,
       device: home.isKeeper === true ? 'server' : undefined,
       isSeen: home.isKeeper === undefined ? undefined : () => seat.isHidden !== true,
+      screen: () => seat.screen,
       clock: this.clock,
       transport: network.transport(this, this.clock),
       disk: new SimDisk(storage, writing),

@@ -1,7 +1,7 @@
 /** The ports, options and phases of `NodeSupervisor`. */
 import type { SharedClock } from '../host/join-read.ts'
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
-import type { Recovery } from '../host/options.ts'
+import type { Recovery, ScreenState } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Stopped } from '../host/node-runner.ts'
 import type { Transition } from '../host/transition.ts'
@@ -47,6 +47,8 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly asks?: (() => TabId | undefined) | undefined
   /** True if the tab is visible. Call the host's `announce` when this changes. */
   readonly isSeen?: (() => boolean) | undefined
+  /** See `HostOptions`. */
+  readonly screen?: (() => ScreenState | undefined) | undefined
   /** See `HostOptions`. */
   readonly shows?: (() => string | undefined) | undefined
   /** See `HostOptions`. */

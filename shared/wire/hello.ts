@@ -57,6 +57,8 @@ const OPTIONAL = {
   shows: text(LIMITS.helloBytes),
   /** Identifies a room's app, so that its developer can be warned of a mix-up. Absent for lists and in older builds. */
   app: text(LIMITS.helloBytes),
+  /** True if the sender is a page that keeps its room (O22). Its `device` is then `server`. */
+  screen: bool,
 }
 type OptionalFields = Row<typeof OPTIONAL>
 const OPTIONAL_FIELDS = Object.entries(OPTIONAL) as readonly [keyof OptionalFields, Format<unknown>][]

@@ -1,0 +1,59 @@
+/** The option `keeper`: a page is its room's screen while a room object that was opened with it has not left (O22). */
+import type { ScreenState } from '../../shared/host/options.ts'
+import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import type { UntypedRoomOptions } from './options.ts'
+
+interface KeeperEnvironment {
+  readonly isPage?: boolean
+  readonly ports: Pick<SupervisorPorts, 'locks'>
+}
+
+export class KeeperOption {
+  readonly #environment: KeeperEnvironment
+  readonly #announce: () => void
+  readonly #keeping = new WeakSet<object>()
+  #state: ScreenState | undefined
+
+  /** Takes the first call's options, so that the first HELLO is already a screen's. */
+  constructor(environment: KeeperEnvironment, options: UntypedRoomOptions, announce: () => void) {
+    this.#environment = environment
+    this.#announce = announce
+    this.#state = this.#isRequested(options) ? 'keeping' : undefined
+  }
+
+  /** For `HostOptions.screen`. */
+  readonly state = (): ScreenState | undefined => this.#state
+
+  /** Records the option of a new handle, and warns if it has no effect. */
+  add(handle: object, options: UntypedRoomOptions): void {
+    if (this.#isRequested(options)) this.#keeping.add(handle)
+    const reason = whyIgnored(this.#environment, options)
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    if (reason !== null) console.warn(`Flotilla: this member is not the room's \`keeper\`, because ${reason}.`)
+  }
+
+  /** Call with the open handles whenever they change. */
+  update(handles: ReadonlySet<object>): void {
+    if (handles.size === 0) return this.beginLeaving()
+    const before = this.#state
+    this.#state = [...handles].some((handle) => this.#keeping.has(handle)) ? 'keeping' : undefined
+    if (this.#state !== before) this.#announce()
+  }
+
+  /** `leaveWithSuccessor` announces this. */
+  beginLeaving(): void {
+    this.#state &&= 'leaving'
+  }
+
+  #isRequested({ keeper }: UntypedRoomOptions): boolean {
+    return this.#environment.isPage === true && keeper === true
+  }
+}
+
+/** No value throws, because apps spread their own objects into the options. */
+function whyIgnored({ isPage, ports }: KeeperEnvironment, { keeper, folder }: UntypedRoomOptions): string | null {
+  if ((keeper ?? false) === false) return null
+  if (isPage !== true) return folder === undefined ? 'in Node that needs a `folder`' : null
+  if (keeper !== true) return 'the option must be true or false'
+  return ports.locks === null ? 'the page cannot store anything. Use https or localhost, and allow site data' : null
+}

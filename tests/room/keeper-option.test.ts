@@ -1,0 +1,24 @@
+/** Where the option `keeper` has no effect, the console says why. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { KeeperOption } from '../../library/room/keeper-option.ts'
+import type { Locks } from '../../shared/supervisor/ports.ts'
+
+const node = { ports: { locks: {} as Locks } }
+const page = { ...node, isPage: true }
+
+test.each([
+  ['in a page makes it a screen', page, { keeper: true }, 'keeping', []],
+  ['may be false', page, { keeper: false }, undefined, []],
+  ["ignores an app's own value, with a warning", page, { keeper: 'Ada' as never }, undefined, ['true or false']],
+  ['warns in a page without storage', { ...page, ports: { locks: null } }, { keeper: true }, 'keeping', ['cannot store']],
+  ['warns in Node without a folder', node, { keeper: true }, undefined, ['`folder`']],
+  ['changes nothing in Node with a folder', node, { keeper: true, folder: 'room' }, undefined, []],
+])('O22: `keeper` %s', (_, environment, given, state, warnings) => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+  onTestFinished(() => warn.mockRestore())
+  const options = { start: {}, commands: {}, ...given }
+  const keeper = new KeeperOption(environment, options, () => {})
+  keeper.add({}, options)
+  expect(keeper.state()).toBe(state)
+  expect(warn.mock.calls.flat()).toEqual(warnings.map((text) => expect.stringContaining(text)))
+})
