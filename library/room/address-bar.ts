@@ -1,5 +1,6 @@
 /** Keeps the page's URL and its room in step under any router (O21). */
 import { isSecret } from '../../shared/wire/share-link.ts'
+import { parseLink } from './link.ts'
 
 /** How long an app has to leave its room or open the other one, after it has routed to another room's link. */
 const SWITCH_WITHIN_MS = 2_000
@@ -35,7 +36,7 @@ export function onNavigation(listener: () => void): () => void {
 export function allowSecretInUrl(secret: string): () => void {
   const room = { secret, isPinned: false }
   rooms.add(room)
-  if (secret === secretInUrl()) clearTimeout(switchTimer)
+  if (secret === secretInRoute()) clearTimeout(switchTimer)
   return () => void rooms.delete(room)
 }
 
@@ -62,12 +63,15 @@ export function pinSecretInUrl(secret: string): () => void {
 const writeSecret = (secret: string): void => history.replaceState(history.state, '', new URL(`#${secret}`, location.href).href)
 const pinnedSecret = (): string | undefined => [...rooms].findLast(({ isPinned }) => isPinned)?.secret
 const secretInUrl = (): string | null => (isSecret(location.hash.slice(1)) ? location.hash.slice(1) : null)
+/** Like `secretInUrl`, but also finds a secret in a hash router's route. */
+const secretInRoute = (): string | null => parseLink(location.hash)?.secret ?? null
+const isOpen = (secret: string | null): boolean => [...rooms].some((room) => room.secret === secret)
 const urlNamesOtherRoom = (): boolean => pinnedSecret() !== undefined && secretInUrl() !== null && secretInUrl() !== pinnedSecret()
 
 function watchUrl(): void {
   if (isWatching) return
   isWatching = true
-  lastSecret = secretInUrl()
+  lastSecret = secretInRoute()
   try {
     mayReload = sessionStorage.getItem(RELOADED) === null
     sessionStorage.removeItem(RELOADED)
@@ -93,8 +97,12 @@ function handleNavigation(): void {
   // Deferred, so that an app can still get a new room by removing the fragment and at once reloading or calling `openRoom`.
   clearTimeout(restoreTimer)
   restoreTimer = setTimeout(restoreSecret)
-  if (secretInUrl() !== lastSecret) followUrlSoon()
-  lastSecret = secretInUrl()
+  const [from, to] = [lastSecret, secretInRoute()]
+  lastSecret = to
+  if (to !== from) {
+    followUrlSoon()
+    if (to !== null && pinnedSecret() === undefined) switchTimer = setTimeout(() => warnIfStillIn(from), SWITCH_WITHIN_MS)
+  }
   for (const listener of listeners) listener()
 }
 
@@ -119,6 +127,13 @@ function followUrl(): void {
   )
   // An app that has both rooms open may be switching between them.
   if (named.length === 0) reloadOnce()
+}
+
+/** An app that gives a `link` manages its own URL, so its page is never reloaded. */
+function warnIfStillIn(previous: string | null): void {
+  if (isOpen(previous) && !isOpen(secretInRoute()))
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    console.warn('Flotilla: the address now names another room. An app that gives openRoom a `link` must open that room itself.')
 }
 
 function reloadOnce(): void {

@@ -32,9 +32,7 @@ export function parseLink(link: string): RoomLink | null {
 /** Apps recognize a malformed link by this error's `code`. */
 export const linkError = (message: string): Error => Object.assign(new Error(message), { code: 'link' })
 
-/** `page` must be absolute. The query parameter `as` is removed if it names the person `as`. */
-export function formatRoomLink({ page, route: [before, after] }: RoomLink, secret: string, as = ''): string {
-  const url = new URL(`#${before}${secret}${after}`, page)
-  if (as !== '' && url.searchParams.get('as') === as) url.searchParams.delete('as')
-  return url.href
+/** `page` must be absolute. */
+export function formatRoomLink({ page, route: [before, after] }: RoomLink, secret: string): string {
+  return new URL(`#${before}${secret}${after}`, page).href
 }

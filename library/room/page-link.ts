@@ -25,6 +25,8 @@ function resolvePage(page: string): string {
 }
 
 let hasWarned = false
+/** The values of the option `as` in this page. A query parameter `as` with one of them is not shared. */
+const personNames = new Set<string | null>()
 
 /** The link to share now. It has the page's current address unless `link` names a page. */
 export function shareLink(link: RoomLink, secret: string, as: string): string {
@@ -37,5 +39,8 @@ export function shareLink(link: RoomLink, secret: string, as: string): string {
       `Flotilla: room.link lacks this page's route. To share it, give openRoom \`link: '${route}' + secret\` and use room.secret.`,
     )
   }
-  return formatRoomLink({ ...link, page: link.page || location.href }, secret, as)
+  const page = new URL(link.page || location.href)
+  if (as !== '') personNames.add(as)
+  if (personNames.has(page.searchParams.get('as'))) page.searchParams.delete('as')
+  return formatRoomLink({ ...link, page: page.href }, secret)
 }

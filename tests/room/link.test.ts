@@ -119,3 +119,19 @@ test('O21: an app that routes to another room whenever it starts is reloaded onc
   second.route(`#${A}`)
   expect(second.reloads()).toBe(1)
 })
+
+test.each(['#', '#/board/'])(
+  'O21: an app that gives a link is warned, and not reloaded, if it ignores another room at %s',
+  async (route) => {
+    const page = await load(route + A)
+    page.onNavigation(() => {})
+    page.allowSecretInUrl(A)
+    page.route(route + B)
+    expect(page.reloads()).toBe(0)
+    page.route(route + A)
+    page.route(route + B)
+    page.allowSecretInUrl(B)
+    expect(page.reloads()).toBe(0)
+    expect(page.warn.mock.calls).toEqual([[expect.stringContaining('must open that room itself')]])
+  },
+)
