@@ -95,6 +95,8 @@ async function playRoom(testbed: Testbed, kind: SeatsKind, name: string): Promis
     ...(await takeSeats(one, other, { first: ITEMS - 2 * timed + 1, count: timed })),
     ...(await takeSeats(other, one, { first: ITEMS - timed + 1, count: timed })),
   ]
+  // Two seconds after its last edit, the second browser becomes the leader (L13). Some samples would otherwise measure that transfer.
+  await pause(2 * SETTLE_MS)
   const newcomer = await openRecorded(third, await testbed.seatsUrl(kind, link))
   const seats = await timeUntilSeen(newcomer, ITEMS)
   const steps = { ...(await stepsOf(newcomer)), seats }
