@@ -9,12 +9,6 @@ import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Reads } from './reads.ts'
 
-/** The room's clock. It travels with the read index, so that it is right as soon as the room opens (O15). */
-export interface SharedClock {
-  now(atLeast: Millis): Millis
-  adjust(time: Millis, roundTrip: Millis): void
-}
-
 /** The newcomer's side. Nothing is resent, because the newcomer's own read is the fallback. */
 export class JoinRead {
   readonly #host: HostContext

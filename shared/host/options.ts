@@ -1,5 +1,5 @@
 /** The options and events of `Host`. */
-import type { SharedClock } from './join-read.ts'
+import type { SharedClock } from './shared-clock.ts'
 import type { CommandLabeler } from '../trace/node-view.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'

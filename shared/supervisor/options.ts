@@ -1,5 +1,5 @@
 /** The ports, options and phases of `NodeSupervisor`. */
-import type { SharedClock } from '../host/join-read.ts'
+import type { SharedClock } from '../host/shared-clock.ts'
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
 import type { Recovery, ScreenState } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'

@@ -10,6 +10,7 @@ import { decodeHello, encodeHello } from '../../shared/wire/hello.ts'
 import { decodeMessage, encodeMessage, inProtocol } from '../../shared/wire/messages.ts'
 import { decodeRecord, encodeRecord } from '../../shared/wire/journal-record.ts'
 import { decodeFaults, decodeSeen, decodeWatch, encodeFaults, encodeSeen, encodeWatch } from '../../shared/wire/trace-frames.ts'
+import { decodeReadReply, encodeReadReply, encodeReadRequest } from '../../shared/wire/join-read.ts'
 import { decodeLogChunk, encodeLogChunk, encodeLogRequest, packLog } from '../../shared/wire/log-transfer.ts'
 import { decodeBorrow, decodeLend, encodeBorrow, encodeLend } from '../../shared/wire/state-transfer.ts'
 import { decodeReport, encodeReport } from '../../shared/wire/report.ts'
@@ -141,6 +142,13 @@ describe('golden encodings', () => {
     expect(decodeBorrow(unhex(GOLDEN_BORROW))).toEqual({ ok: true, value: borrow })
     expect(hex(encodeLend(LEND))).toBe(GOLDEN_LEND)
     expect(decodeLend(unhex(GOLDEN_LEND))).toEqual({ ok: true, value: LEND })
+  })
+
+  test("a newcomer's read request and its reply match their golden bytes", () => {
+    const reply = { cluster: LEND.cluster, index: 7, time: 300, heldMs: 2 }
+    const golden = '0d9501c410000102030405060708090a0b0c0d0e0f07cd012c02'
+    expect([hex(encodeReadRequest({})), hex(encodeReadReply(reply))]).toEqual(['0c9101', golden])
+    expect(decodeReadReply(unhex(golden))).toEqual({ ok: true, value: reply })
   })
 
   test('log requests and log chunks match their golden bytes', () => {
