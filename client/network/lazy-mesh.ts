@@ -112,6 +112,9 @@ export class LazyMesh implements Transport, MarkerPort {
   broadcastEarly(message: Uint8Array): readonly TabId[] {
     return this.#mesh?.broadcastEarly(message) ?? []
   }
+  sendLowPriority(tab: TabId, message: Uint8Array): boolean {
+    return this.#mesh?.sendLowPriority(tab, message) === true
+  }
   sendEarly(message: Uint8Array): TabId | null {
     return this.#mesh?.sendEarly(message) ?? null
   }

@@ -10,7 +10,14 @@ import type { IceServer } from '../../shared/signaling.ts'
 import { encodeFrame } from '../../shared/mesh/frames.ts'
 import { neverOpens } from '../../shared/adapters/null-channel.ts'
 import { readCandidate } from '../../shared/mesh/signals.ts'
-import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../shared/mesh/types.ts'
+import {
+  BUSY_BYTES,
+  DIRECT_CAPACITY,
+  DRAINED_BYTES,
+  type Channel,
+  type ChannelEvents,
+  type ChannelSignal,
+} from '../../shared/mesh/types.ts'
 
 interface Options {
   readonly initiator: boolean
@@ -100,7 +107,8 @@ function openUnreliable(peer: Peer, events: ChannelEvents): (frame: Uint8Array) 
     isSupported = true
     if (ordered?.readyState === 'open') events.frame(data instanceof ArrayBuffer ? new Uint8Array(data) : null)
   })
-  return (frame) => isSupported && send(frame)
+  // Both channels share one congestion window, so a frame is dropped instead of adding to a backlog.
+  return (frame) => isSupported && (channel.bufferedAmount > BUSY_BYTES || send(frame))
 }
 
 /**

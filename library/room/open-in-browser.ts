@@ -51,7 +51,7 @@ async function open(options: UntypedRoomOptions): Promise<UntypedRoom> {
   })
   queue = turn.catch(() => {}).then(endOpening)
   const [member, handle] = await turn
-  const room = await member.whenReady(handle, options.start)
+  const room = await member.whenReady(handle, options)
   void forgetUnused(portsOf).catch(() => {}) // Retried when the next room is opened.
   return room
 }

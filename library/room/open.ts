@@ -24,6 +24,7 @@ import { unpack } from '../../shared/wire/msgpack.ts'
 import { createRoom } from './create-room.ts'
 import { devtools } from './devtools-hook.ts'
 import { errorLogger } from './error-logger.ts'
+import { MessageReceiver, MessageSender } from './messages.ts'
 import { OnlineTracker } from './online.ts'
 import { OtherAppDetector } from './other-app.ts'
 import type { RoomClient } from './room-client.ts'
@@ -62,7 +63,7 @@ const TAIL = { ...SETTINGS, logTail: LIMITS.roomTail }
 export async function openRoomIn(place: RoomEnvironment, options: UntypedRoomOptions): Promise<UntypedRoom> {
   checkOptions(options)
   const member = await RoomMember.open(place, options)
-  return member.whenReady(member.addHandle(options), options.start)
+  return member.whenReady(member.addHandle(options), options)
 }
 
 /** The options that a hot reload replaces. */
@@ -87,6 +88,8 @@ export class RoomMember {
   readonly #rules: Rules & AnswerListener
   readonly #presence: Presence
   readonly #online: OnlineTracker
+  readonly #sender: MessageSender
+  readonly #receiver: MessageReceiver
   readonly #clock = new RoomClock(() => this.#rules.wall())
   readonly #scheduler = new Scheduler(this.#clock)
   /** The option `me` as it was last given, in JSON. */
@@ -115,6 +118,9 @@ export class RoomMember {
     this.#givenPresence = this.#presence.text
     const host = (): Host => this.client.host
     this.#online = new OnlineTracker(place.ports.clock, host, () => this.#changed())
+    this.#sender = new MessageSender(place.ports.clock, host)
+    this.#receiver = new MessageReceiver(host)
+    this.onLeave.push(() => this.#sender.flush())
   }
 
   /** `options` must have passed `checkOptions`. */
@@ -161,6 +167,7 @@ export class RoomMember {
       rules: this.#rules,
       start: plain(options.start, 'start'),
       shown: this.#presence,
+      send: (value) => this.#sender.send(value),
       isOnline: () => this.#online.isOnline,
       me: this.#me,
       clock: this.#place.ports.clock,
@@ -197,7 +204,10 @@ export class RoomMember {
       onPeople: next.onPeople ?? rules.onPeople,
     }
     // Replaced code will never call `leave`.
-    if (isHotUpdate) this.#holders.clear()
+    if (isHotUpdate) {
+      this.#holders.clear()
+      this.#receiver.handlers.clear()
+    }
     if (isNewVersion) await this.#restart(options)
     else if (this.#otherApps.adopt(next.version, next.commands)) Object.assign(rules, next, isHotUpdate ? {} : merged)
     else Object.assign(rules, { commands: { ...next.commands, ...rules.commands } })
@@ -209,8 +219,10 @@ export class RoomMember {
   }
 
   /** Resolves to the handle's room once its state is known. */
-  async whenReady(handle: RoomHandle, start: object): Promise<UntypedRoom> {
+  async whenReady(handle: RoomHandle, { start, onMessage }: UntypedRoomOptions): Promise<UntypedRoom> {
     await handle.waitForState()
+    // Only now, because the handler may use the result of `openRoom`. A hot reload may have replaced it in the meantime.
+    if (typeof onMessage === 'function' && this.#holders.has(handle)) this.#receiver.handlers.set(handle, onMessage)
     const { room } = handle
     if (room.waiting?.for !== 'reload' && !this.client.replica.isOutdated) {
       this.#otherApps.checkState(start, room.state)
@@ -228,7 +240,13 @@ export class RoomMember {
         this.#changed()
         changed?.()
       }
-      const options = { ...given, screen: this.#keeper.state, roomClock: this.#clock, handleClockFrame: this.#scheduler.handleClockFrame }
+      const options = {
+        ...given,
+        screen: this.#keeper.state,
+        roomClock: this.#clock,
+        handleClockFrame: this.#scheduler.handleClockFrame,
+        handleBroadcastFrame: this.#receiver.handleFrame,
+      }
       const strategy = roomRecoveryStrategy(replication, rules, this.#me, (loss, isLost) => {
         this.#answers?.handleLoss(isLost)
         reportLoss(rules, loss)
@@ -262,6 +280,7 @@ export class RoomMember {
 
   async #release(handle: RoomHandle): Promise<void> {
     this.#holders.delete(handle)
+    this.#receiver.handlers.delete(handle)
     this.#keeper.update(this.#holders)
     if (this.#holders.size > 0) return void this.#handles.delete(handle)
     if (this.#leaving === undefined) {

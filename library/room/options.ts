@@ -5,7 +5,20 @@ import type { Command, RoomOptions } from './types.ts'
 export type UntypedRoomOptions = RoomOptions<object, Record<string, Command<object>>, object>
 
 const CALLBACKS = ['upgrade', 'onPeople', 'onChangedAnswer', 'onLostChanges'] as const
-const KNOWN: readonly string[] = ['start', 'commands', 'timers', 'me', 'as', 'version', 'link', 'server', 'folder', 'keeper', ...CALLBACKS]
+const KNOWN: readonly string[] = [
+  'start',
+  'commands',
+  'timers',
+  'me',
+  'as',
+  'version',
+  'link',
+  'server',
+  'folder',
+  'keeper',
+  'onMessage',
+  ...CALLBACKS,
+]
 
 /** Throws an error that names the invalid option. An unknown option only gets a warning, because apps spread their own objects. */
 export function checkOptions(options: UntypedRoomOptions): void {
@@ -24,6 +37,10 @@ export function checkOptions(options: UntypedRoomOptions): void {
     if (!Object.hasOwn(commands, name) || typeof timer !== 'function')
       throw new Error(`The timer "${name}" must be a function with the name of a command.`)
   if (as !== null && (typeof as !== 'string' || as === '')) throw new Error('`as` must be a name, such as "ben".')
+  // Earlier releases ignored this name, so an app's own object may have it.
+  if (options.onMessage && typeof options.onMessage !== 'function')
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    console.warn('Flotilla: openRoom ignores `onMessage`, because it is not a function.')
   for (const name of Object.keys(options).filter((one) => !KNOWN.includes(one)))
     // oxlint-disable-next-line no-console -- only the app's developer can act on this
     console.warn(`Flotilla: openRoom ignores the unknown option \`${name}\`. It has ${KNOWN.join(', ')}.`)

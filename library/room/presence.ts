@@ -32,7 +32,10 @@ export class Presence {
     const text = JSON.stringify(all)
     const { length } = new TextEncoder().encode(text)
     if (length > LIMITS.roomShows)
-      throw new Error(`\`me\` has ${length} bytes as JSON, and there is room for ${LIMITS.roomShows}. Put the rest into the state.`)
+      throw new Error(
+        `\`me\` has ${length} bytes as JSON, and there is room for ${LIMITS.roomShows}. Put the rest into the state, ` +
+          'or use room.send for what passes, such as a stroke in progress.',
+      )
     this.#all = all
     this.#text = text
     this.onChange()

@@ -85,6 +85,11 @@ export interface RoomOptions<
     /** How many runs of timers and `onPeople` were discarded. */
     readonly tasks: number
   }) => void
+  /**
+   * Receives what other tabs pass to `room.send`, from when `openRoom` resolves until `leave`. `value` is frozen, and `from` is the
+   * sender's id, as in `people`. You may give `value` a type, but nothing checks it. Errors go to the console.
+   */
+  onMessage?(this: void, value: unknown, from: string): unknown
   /** Opens the room as a separate person with separate storage, so that one browser can hold several players. Any non-empty name. */
   readonly as?: string
   /**
@@ -173,6 +178,11 @@ export interface Room<State, Commands, Me> {
    * exceeds 1 KB.
    */
   show(me: Partial<Me>): void
+  /**
+   * Sends a value to the `onMessage` of every other connected tab. It is never stored, and may be lost or overtaken. Throws if it is not
+   * plain data or exceeds 4 KiB as JSON, above 512 messages or 64 KiB a second, and after `leave`.
+   */
+  send(this: void, value: unknown): void
   /**
    * Forces a new cluster without the people in `waiting`. Both clusters may then agree on commands. When they reconnect, one side's
    * commands are run again after the other's, and may have a different result than their callers received.

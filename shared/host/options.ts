@@ -30,6 +30,8 @@ export interface HostOptions {
   readonly app?: (() => string | undefined) | undefined
   /** Rooms only: handles a frame with which members compare their clocks. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** Rooms only: handles a frame with messages of `room.send`. */
+  readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only. With it, a leader runs a read for each newcomer (I11). */
   readonly roomClock?: SharedClock | undefined
   /** Gives a command a short label, for cluster panels. */

@@ -28,7 +28,7 @@ import {
   type Liveness,
   type LinkStep,
 } from './link-liveness.ts'
-import type { Channel, ChannelEvents } from './types.ts'
+import { BUSY_BYTES, type Channel, type ChannelEvents } from './types.ts'
 
 export type PeerLinkEvent =
   | { readonly type: 'up' | 'hello'; readonly hello: Uint8Array }
@@ -109,6 +109,11 @@ export class PeerLink {
   /** True if the channel is open, even if the peer is silent. */
   get isOpen(): boolean {
     return this.#liveness !== null
+  }
+
+  /** True if the link is up and has no backlog, so that it can take a low-priority frame. */
+  get hasSpareCapacity(): boolean {
+    return this.isUp && !this.#owner.isCut() && this.#bulk.length === 0 && this.channel.buffered() <= BUSY_BYTES
   }
 
   /** When the link last went up or down. Null before the channel opens. */

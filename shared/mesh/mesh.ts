@@ -8,6 +8,7 @@ import type { Joined, KeepFailure, KeepRequest, KeepStatus } from '../signaling.
 import type { LinkMarker, MarkerPort, MarkerWatcher } from '../wire/link-marker.ts'
 import { Topology, TOPOLOGY_RULES } from './topology.ts'
 import { MeshFaults } from './fault-switch.ts'
+import { encodeFrame } from './frames.ts'
 import type { MeshOptions, MeshPeerEvent, MeshPeerOwner, MeshPeerState, Reach } from './options.ts'
 import { MeshPeer, worstReach } from './peer.ts'
 import { isKeeper } from './tab-id.ts'
@@ -151,6 +152,14 @@ export class Mesh implements Transport, MarkerPort {
     const link = this.#peers.get(tab)?.link ?? null
     if (link === null) return this.#count('dropped:down')
     return link.send(message, mayBeLost)
+  }
+
+  /** Bypasses the peer link, because a frame that may be dropped on its way must not replace a ping. */
+  sendLowPriority(tab: TabId, message: Uint8Array): boolean {
+    const peer = this.#peers.get(tab)
+    if (peer?.link?.hasSpareCapacity !== true) return false
+    const frame = encodeFrame({ type: 'whole', message })
+    return peer.direct?.channel.send(frame, true) ?? this.#relays.sendLowPriority(tab, frame)
   }
 
   /** Picks a keeper, which is half as far, or else the tab that has been in a small room longest (N18). */

@@ -28,6 +28,10 @@ export interface PeerRelayOwner {
 /** The relay budget: a tab relays as many bytes as it sends and receives itself, plus this many per second. */
 const SPARE_PER_SECOND = 256 * 1024
 const ALLOWANCE_MAX = 1024 * 1024
+/** Low-priority fragments are relayed only while this much of the budget is left. */
+const RESERVE = (3 / 4) * ALLOWANCE_MAX
+/** This byte precedes a low-priority fragment. No ciphertext begins with it, and older relay peers forward it unread. */
+const LOW_PRIORITY = 0
 const NOTHING = new Uint8Array(0)
 
 export class PeerRelay {
@@ -57,6 +61,13 @@ export class PeerRelay {
   send(tab: TabId, fragment: Uint8Array): boolean {
     const relayPeer = this.relayPeerFor(tab)
     return relayPeer !== null && this.#sendFrame(relayPeer, 'to', tab, this.#owner.cipher.encrypt(tab, fragment))
+  }
+
+  /** See `Transport.sendLowPriority`. */
+  sendLowPriority(tab: TabId, fragment: Uint8Array): boolean {
+    const relayPeer = this.relayPeerFor(tab)
+    if (relayPeer === null || !this.#hasSpareCapacity(relayPeer)) return false
+    return this.#sendFrame(relayPeer, 'to', tab, Uint8Array.of(LOW_PRIORITY, ...this.#owner.cipher.encrypt(tab, fragment)))
   }
 
   forget(tab: TabId): void {
@@ -94,7 +105,7 @@ export class PeerRelay {
   }
 
   #receive(relayPeer: TabId, from: TabId, encrypted: Uint8Array): void {
-    const fragment = this.#owner.cipher.decrypt(from, encrypted)
+    const fragment = this.#owner.cipher.decrypt(from, encrypted[0] === LOW_PRIORITY ? encrypted.subarray(1) : encrypted)
     if (fragment === null) return this.#owner.count('refused:seal')
     if (this.relayPeerFor(from) === null) this.#useRelay(from, relayPeer)
     return this.#owner.arrived(from, fragment)
@@ -115,9 +126,14 @@ export class PeerRelay {
     const now = this.#owner.now()
     this.#allowance = Math.min(ALLOWANCE_MAX, this.#allowance + ((now - this.#allowedAt) / 1_000) * SPARE_PER_SECOND)
     this.#allowedAt = now
+    if (fragment[0] === LOW_PRIORITY && (this.#allowance < RESERVE || !this.#hasSpareCapacity(to))) return this.#owner.count('dropped:busy')
     if (this.#allowance < fragment.byteLength) return this.#owner.count('dropped:carried')
     this.#allowance -= fragment.byteLength
     this.#owner.count(this.#sendFrame(to, 'from', from, fragment) ? 'carried' : 'dropped:carried')
+  }
+
+  #hasSpareCapacity(tab: TabId): boolean {
+    return this.#owner.link(tab)?.hasSpareCapacity === true
   }
 
   #sendFrame(to: TabId, step: RelayFrame['step'], tab: TabId, fragment: Uint8Array = NOTHING): boolean {

@@ -96,6 +96,16 @@ export class RelayRouter {
     return true
   }
 
+  /** See `Transport.sendLowPriority`. */
+  sendLowPriority(tab: TabId, fragment: Uint8Array): boolean {
+    const path = this.pathTo(tab)
+    if (path === 'near') return this.send(tab, fragment)
+    if (path !== 'server') return this.#peerRelay.sendLowPriority(tab, fragment)
+    const isTaken = this.#server.sendLowPriority(tab, fragment)
+    this.#owner.reschedule()
+    return isTaken
+  }
+
   /** See `ServerRelay.burst`. */
   burst(tab: TabId, fragment: Uint8Array): boolean {
     return this.pathTo(tab) === 'server' && this.#server.burst(tab, fragment)

@@ -18,6 +18,11 @@ const SIGNAL_EVERY: Millis = 100
 const TO_KEEPER_EVERY: Millis = 1_000 / LIMITS.signalsPerSecond
 /** Up to this much unused time is credited to later signals, so that a short exchange is not paced. */
 const BURST: Millis = 500
+/**
+ * Low-priority frames get a signal of their own only while `reserve` of that credit is left. Up to `bytes` of them wait for each tab, until
+ * `expiry`.
+ */
+const LOW_PRIORITY = { reserve: 400, bytes: 6 * 1024, expiry: 2_000 } as const
 const BYTES_PER_SECOND = 64 * 1024
 /** The queue limit per tab. More data would be stale before it was sent. */
 const QUEUE_BYTES = 48 * 1024
@@ -36,9 +41,15 @@ interface ServerRelayOwner {
   readonly isInServer: boolean
 }
 
+interface LowPriorityFrame {
+  readonly frame: Uint8Array
+  readonly expiresAt: Millis
+}
+
 export class ServerRelay {
   readonly #owner: ServerRelayOwner
   readonly #queues = new Map<TabId, Uint8Array[]>()
+  readonly #lowPriority = new Map<TabId, readonly LowPriorityFrame[]>()
   #nextAt: Millis = -Infinity
   #burstTokens: Bucket | undefined
 
@@ -47,7 +58,8 @@ export class ServerRelay {
   }
 
   get dueAt(): Millis {
-    return this.#queues.size === 0 ? Infinity : Math.max(this.#nextAt, this.#owner.now())
+    if (this.#queues.size > 0) return Math.max(this.#nextAt, this.#owner.now())
+    return this.#lowPriority.size === 0 ? Infinity : Math.max(this.#nextAt + LOW_PRIORITY.reserve, this.#owner.now())
   }
 
   /** Queues a frame. Returns false if the tab's queue is full. */
@@ -58,6 +70,15 @@ export class ServerRelay {
     this.#queues.set(to, [...queue, frame.slice()])
     // Signals to other tabs are scarce. Unless one is full, it waits for the next tick, so that the frames of one task share it.
     if (bytes > SIGNAL_BYTES || this.#owner.involvesKeeper(to)) this.tick()
+    return true
+  }
+
+  /** Queues a frame until the rate limit has credit to spare, or another signal can carry it for free. False if the queue is full. */
+  sendLowPriority(to: TabId, frame: Uint8Array): boolean {
+    const queue = [...this.#lowPriorityFor(to), { frame, expiresAt: this.#owner.now() + LOW_PRIORITY.expiry }]
+    if (queue.reduce((sum, one) => sum + one.frame.byteLength, 0) > LOW_PRIORITY.bytes) return false
+    this.#lowPriority.set(to, queue)
+    this.tick()
     return true
   }
 
@@ -74,6 +95,12 @@ export class ServerRelay {
   /** Sends the signals that are due, serving the tabs round-robin. */
   tick(): void {
     while (this.#queues.size > 0 && this.#owner.now() >= this.#nextAt) this.#next()
+    for (const to of this.#lowPriority.keys()) {
+      if (this.#owner.now() < this.#nextAt + LOW_PRIORITY.reserve) return
+      const frames = this.#lowPriorityFor(to).map(({ frame }) => frame)
+      this.#lowPriority.delete(to)
+      if (frames.length > 0) this.#signal(to, frames)
+    }
   }
 
   /** Sends one last signal to each tab without waiting, because the page is closing. */
@@ -88,6 +115,7 @@ export class ServerRelay {
 
   forget(tab: TabId): void {
     this.#queues.delete(tab)
+    this.#lowPriority.delete(tab)
   }
 
   /** Sends one signal, by default to the tab that has waited longest. */
@@ -97,7 +125,31 @@ export class ServerRelay {
     const count = howManyFit(frames)
     this.#queues.delete(to)
     if (count < frames.length) this.#queues.set(to, frames.slice(count))
-    const bytes = packFrames(frames.slice(0, count))
+    const due = frames.slice(0, count)
+    // In this order, because the last frame may close the link.
+    this.#signal(to, [...this.#takePiggybacked(to, due), ...due])
+  }
+
+  /** Takes the low-priority frames that add nothing to the cost of a signal with the frames `due`. */
+  #takePiggybacked(to: TabId, due: readonly Uint8Array[]): readonly Uint8Array[] {
+    const waiting = this.#lowPriorityFor(to)
+    const taken: Uint8Array[] = []
+    for (const { frame } of waiting) {
+      const signal = packFrames([...taken, frame, ...due])
+      if (signal.byteLength > SIGNAL_BYTES || this.#pauseAfter(to, signal) > this.#pauseAfter(to, packFrames(due))) break
+      taken.push(frame)
+    }
+    if (taken.length === waiting.length) this.#lowPriority.delete(to)
+    else this.#lowPriority.set(to, waiting.slice(taken.length))
+    return taken
+  }
+
+  #lowPriorityFor(to: TabId): readonly LowPriorityFrame[] {
+    return this.#lowPriority.get(to)?.filter(({ expiresAt }) => expiresAt > this.#owner.now()) ?? []
+  }
+
+  #signal(to: TabId, frames: readonly Uint8Array[]): void {
+    const bytes = packFrames(frames)
     this.#nextAt = Math.max(this.#nextAt, this.#owner.now() - BURST) + this.#pauseAfter(to, bytes)
     this.#owner.signal(to, bytes)
   }

@@ -52,6 +52,9 @@ export const DIRECT_CAPACITY: Capacity = { frame: LIMITS.frameBytes, bulk: 96 * 
 /** The low-water mark at which a data channel emits `drained`. */
 export const DRAINED_BYTES = 32 * 1024
 
+/** A channel that has buffered more than this takes no low-priority frames. */
+export const BUSY_BYTES = 8 * 1024
+
 export type OpenChannel = (options: { readonly initiator: boolean; readonly ice: readonly IceServer[] }, events: ChannelEvents) => Channel
 
 /** The connection to the signaling server. It reconnects by itself. */

@@ -53,6 +53,8 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly shows?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
+  /** Rooms only: handles a frame with messages of `room.send`. */
+  readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only. With it, a leader runs a read for each newcomer (I11). */
   readonly roomClock?: SharedClock | undefined
   /** See `HostOptions`. */

@@ -39,6 +39,10 @@ export class SwitchableTransport implements Transport {
     this.#transport.send(tab, message, mayBeLost)
   }
 
+  sendLowPriority(tab: TabId, message: Uint8Array): boolean {
+    return this.#transport.sendLowPriority?.(tab, message) === true
+  }
+
   farewell(frames: Parameters<Transport['farewell']>[0]): void {
     this.#transport.farewell(frames)
   }

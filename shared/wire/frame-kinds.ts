@@ -20,6 +20,7 @@ export const FRAME_KINDS = [
   'clock',
   'read request',
   'read reply',
+  'broadcast',
 ] as const
 export type FrameKind = (typeof FRAME_KINDS)[number]
 

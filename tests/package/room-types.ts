@@ -222,3 +222,19 @@ export async function onPeopleThatCallsCommands(): Promise<void> {
   const { onPeople } = poker
   onPeople?.(poker.start, [], { by: '', now: 0 })
 }
+
+export async function messagesAndConnectivity(): Promise<void> {
+  const room = await openRoom({
+    ...poker,
+    onMessage(value, from) {
+      typeOf(value).is<unknown>()
+      typeOf(from).is<string>()
+    },
+  })
+  const { send, online } = room.getSnapshot()
+  typeOf(online).is<boolean>()
+  send(room.state.names)
+  await openRoom({ ...poker, onMessage: async ({ emoji }: { emoji: string }) => emoji })
+  // @ts-expect-error -- the sender is an id
+  await openRoom({ ...poker, onMessage: (_, from: { name: string }) => from.name })
+}

@@ -47,7 +47,7 @@ export class DistantRoom extends MeshedRooms {
     }
     const calledAt = clock.now()
     const opened = await this.open(NEWCOMER, {}, { ...portsInMemory(skewed), locks: new MemoryMachine(clock).open() })
-    const ready = opened.member.whenReady(opened.handle, COUNTER.start).then((room) => ({
+    const ready = opened.member.whenReady(opened.handle, COUNTER).then((room) => ({
       state: room.state,
       waiting: room.waiting,
       people: room.people.length,

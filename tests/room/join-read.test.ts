@@ -41,6 +41,6 @@ test('O16: a second call in a newcomer waits for a command that was agreed after
   const { member, room } = await distant.join()
   await distant.add()
   expect(room.state).toEqual({ count: 1 })
-  const again = member.whenReady(await member.reopen(COUNTER), COUNTER.start)
+  const again = member.whenReady(await member.reopen(COUNTER), COUNTER)
   expect(await distant.settle(again.then(({ state }) => state))).toEqual({ count: 2 })
 })

@@ -65,6 +65,7 @@ export async function beginOpening<State extends object>(
     leave,
     now: rules.wall,
     isOnline: () => true,
+    send() {},
   })
   const room = handle.room as unknown as Opened<State>['room']
   const opened: Opened<State> = { room, client, atOpening: null }

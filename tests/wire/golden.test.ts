@@ -1,5 +1,6 @@
 /** Golden bytes for every format. If one of these changes, the format needs a new version, and the old one must still be readable. */
 import { describe, expect, test } from 'vitest'
+import { decodeBroadcast, encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
 import { decodeClock, encodeClock } from '../../shared/wire/clock-frame.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { decodeChecksum, encodeChecksum } from '../../shared/wire/checksum-frame.ts'
@@ -157,6 +158,12 @@ describe('golden encodings', () => {
     const golden = '0a9501c410000102030405060708090a0b0c0d0e0f0d00c40d92919901000203a00000c0c0c0'
     expect([hex(encodeLogRequest({})), hex(encodeLogChunk(chunk))]).toEqual(['099101', golden])
     expect(decodeLogChunk(unhex(golden))).toEqual({ ok: true, value: chunk })
+  })
+
+  test('broadcast frames match their golden bytes', () => {
+    const batch = [unhex('37'), unhex('7b7d')]
+    expect(hex(encodeBroadcast(batch))).toBe('0e920192c40137c4027b7d')
+    expect(decodeBroadcast(unhex('0e920192c40137c4027b7d'))).toEqual({ ok: true, value: batch })
   })
 
   test('clock frames match their golden bytes', () => {

@@ -1,0 +1,146 @@
+/** `room.send` and `onMessage`: best-effort messages to all connected tabs, which bypass Raft and are never stored (O23). */
+import type { HostContext } from '../../shared/host/host-context.ts'
+import type { Clock, Millis, TabId } from '../../shared/host/ports.ts'
+import { decodeUtf8, encodeUtf8 } from '../../shared/mesh/utf8.ts'
+import { plain } from '../../shared/room/draft.ts'
+import { take, type Bucket, type Rate } from '../../shared/token-bucket.ts'
+import { BATCH_MESSAGES, BROADCAST_BYTES, decodeBroadcast, encodeBroadcast } from '../../shared/wire/broadcast-frame.ts'
+
+/** In bytes. A message costs at least `MIN_COST`, so this limits their number too. */
+const SEND_RATE: Rate = { perSecond: 64 * 1024, burst: 64 * 1024 }
+const MIN_COST = 128
+/** The burst is larger, because messages that were held up arrive together. */
+const RECEIVE_RATE: Rate = { ...SEND_RATE, burst: 4 * SEND_RATE.burst }
+/** The interval between batches grows with the room, so that a tab sends at most 200 frames a second. */
+const MIN_INTERVAL: Millis = 15
+const INTERVAL_PER_PEER: Millis = 5
+/** How long a message waits for a busy link. With the rate limit, this bounds the queues. */
+const EXPIRY: Millis = 2_000
+
+interface QueuedMessage {
+  readonly json: Uint8Array
+  readonly expiresAt: Millis
+}
+
+export class MessageSender {
+  readonly #clock: Clock
+  readonly #host: () => HostContext
+  /** The tab that has waited longest comes first, because several may share a relay's capacity. */
+  readonly #queues = new Map<TabId, QueuedMessage[]>()
+  #bucket: Bucket | undefined
+  #flushedAt: Millis = -Infinity
+  #isDue = false
+
+  constructor(clock: Clock, host: () => HostContext) {
+    this.#clock = clock
+    this.#host = host
+  }
+
+  /** Throws if the value is not plain data, or exceeds the size or rate limit. */
+  send(value: unknown): void {
+    const json = encodeUtf8(JSON.stringify(plain(value, 'message')))
+    if (json.length > BROADCAST_BYTES)
+      throw new Error(`The message has ${json.length} bytes as JSON, and the limit is ${BROADCAST_BYTES}. ${ADVICE}`)
+    const now = this.#clock.now()
+    const bucket = take(this.#bucket, SEND_RATE, now, costOf(json))
+    const { perSecond } = SEND_RATE
+    if (bucket === null)
+      throw new Error(`room.send is limited to ${perSecond / MIN_COST} messages and ${perSecond / 1024} KiB a second. ${ADVICE}`)
+    this.#bucket = bucket
+    const message = { json, expiresAt: now + EXPIRY }
+    for (const { tab } of this.#host().routes.peers) {
+      const queue = this.#queues.get(tab) ?? []
+      queue.push(message)
+      this.#queues.set(tab, queue)
+    }
+    this.#schedule()
+  }
+
+  /** Sends one batch to each tab whose link has capacity to spare. */
+  flush(): void {
+    const { transport } = this.#host().options
+    const now = (this.#flushedAt = this.#clock.now())
+    for (const [tab, queue] of new Map(this.#queues)) {
+      const fresh = queue.filter(({ expiresAt }) => expiresAt > now)
+      const batch = firstBatch(fresh)
+      if (batch.length === 0 || transport.sendLowPriority?.(tab, encodeBroadcast(batch)) === true) {
+        fresh.splice(0, batch.length)
+        this.#queues.delete(tab)
+      }
+      if (fresh.length > 0) this.#queues.set(tab, fresh)
+    }
+  }
+
+  #schedule(): void {
+    if (this.#isDue || this.#queues.size === 0) return
+    this.#isDue = true
+    const interval = Math.max(MIN_INTERVAL, INTERVAL_PER_PEER * this.#queues.size)
+    this.#clock.wake(Math.max(this.#clock.now(), this.#flushedAt + interval), () => {
+      this.#isDue = false
+      this.flush()
+      this.#schedule()
+    })
+  }
+}
+
+type MessageHandler = (value: unknown, from: string) => unknown
+
+export class MessageReceiver {
+  /** The option `onMessage` of each open handle. */
+  readonly handlers = new Map<object, MessageHandler>()
+  readonly #host: () => HostContext
+  readonly #buckets = new Map<TabId, Bucket>()
+
+  constructor(host: () => HostContext) {
+    this.#host = host
+  }
+
+  /** Counts and drops whatever `send` would have refused. */
+  readonly handleFrame = (tab: TabId, bytes: Uint8Array): void => {
+    if (this.handlers.size === 0) return
+    const { routes, traffic, options } = this.#host()
+    const [peer, batch] = [routes.peer(tab), decodeBroadcast(bytes)]
+    if (peer === null || !batch.ok) return traffic.count('broadcast')
+    for (const known of this.#buckets.keys()) if (routes.peer(known) === null) this.#buckets.delete(known)
+    for (const json of batch.value) {
+      const bucket = take(this.#buckets.get(tab), RECEIVE_RATE, options.clock.now(), costOf(json))
+      if (bucket === null) return traffic.count('broadcast rate')
+      this.#buckets.set(tab, bucket)
+      const value = parse(json)
+      if (value === undefined) traffic.count('broadcast')
+      // In a microtask, so that the app's code does not run inside the transport.
+      else queueMicrotask(() => new Set(this.handlers.values()).forEach((handler) => void deliver(handler, value, peer.hello.person.id)))
+    }
+  }
+}
+
+const ADVICE = "Send only what is new, such as a stroke's latest points."
+
+const costOf = (json: Uint8Array): number => Math.max(MIN_COST, json.length)
+
+function firstBatch(queue: readonly QueuedMessage[]): readonly Uint8Array[] {
+  let bytes = 0
+  return queue
+    .slice(0, BATCH_MESSAGES)
+    .map(({ json }) => json)
+    .filter(({ length }) => (bytes += length) <= BROADCAST_BYTES)
+}
+
+/** Deeply frozen. Undefined unless the bytes are plain data as JSON. */
+function parse(json: Uint8Array): unknown {
+  try {
+    return plain<unknown>(JSON.parse(decodeUtf8(json)), 'message')
+  } catch {
+    return undefined
+  }
+}
+
+/** Logs the handler's error. If it were thrown, any member could end a server's process with an unexpected message. */
+async function deliver(handler: MessageHandler, value: unknown, from: string): Promise<void> {
+  try {
+    await handler(value, from)
+  } catch (error) {
+    // oxlint-disable-next-line no-console -- only the app's developer can act on this
+    console.error('Flotilla: onMessage failed.', error)
+  }
+}

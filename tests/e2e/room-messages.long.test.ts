@@ -1,0 +1,51 @@
+/** `room.send` and `room.online` in real browsers, beside the real `room.js` of release 5f98917a. */
+import { afterAll, expect, test } from 'vitest'
+import type { Room } from '../../library/room/types.ts'
+import { unpackReleasedPrograms } from '../support/released-programs.ts'
+import { RoomEnvironment, SEATS, settled, until, type RoomTab } from '../support/room-tab.ts'
+
+declare const room: Room<object, object, object>
+declare const window: { readonly received?: Readonly<Record<string, string>> }
+
+const released = unpackReleasedPrograms('5f98917a')
+const rooms = new RoomEnvironment()
+afterAll(async () => {
+  await rooms.close()
+  released.remove()
+})
+
+const APP = SEATS.replace('{', '{ onMessage({ pen }, from) { (window.received ??= {})[pen] = from },')
+const receivedBy = ({ page }: RoomTab): Promise<object> => page.evaluate(() => window.received ?? {})
+
+test('O23: strokes reach another browser and another tab of the same person, and a released leader ignores them', async () => {
+  const { context } = await rooms.machine('old')
+  await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
+  const old = await rooms.open('old', 'old', '', APP)
+  const errors: Error[] = []
+  old.page.on('pageerror', (error) => errors.push(error))
+  const { link } = await old.view()
+  const tabs = [
+    await rooms.open('ada', 'ada', link, APP),
+    await rooms.open('ben', 'ben', link, APP),
+    await rooms.open('ben', 'ben2', link, APP),
+  ]
+  await settled(tabs, { voters: 3 })
+  const [ada, ben] = await Promise.all(tabs.map(({ page }) => page.evaluate(() => room.me.id)))
+  for (const { page, name } of tabs) await page.evaluate((pen) => void setInterval(() => room.send({ pen }), 16), name)
+  await expect
+    .poll(() => Promise.all(tabs.map(receivedBy)), { timeout: 30_000 })
+    .toEqual([
+      { ben, ben2: ben },
+      { ada, ben2: ben },
+      { ada, ben },
+    ])
+  for (const [at, tab] of [...tabs, old].entries()) expect(await tab.do('count')).toBe(at + 1)
+  expect([await receivedBy(old), errors, await tabs[0]!.page.evaluate(() => room.online)]).toEqual([{}, [], true])
+  for (const { page } of [...tabs, old]) await page.close()
+})
+
+test('a page whose server has no signaling is offline, and still agrees on commands alone', async () => {
+  const tab = await rooms.open('ada', 'ada', '', SEATS.replace('{', "{ server: '/missing/',"))
+  await until('the page is offline', () => tab.page.evaluate(() => !room.getSnapshot().online))
+  expect(await tab.do('count')).toBe(1)
+})
