@@ -35,6 +35,7 @@ test.skipIf(!isPosix)('O22: a round of the buzzer ends on the screen while two o
   const screen = await open('screen', `${(await environment.site()).url}examples/buzzer.html?screen`)
   const link = await screen.getByLabel('Link', { exact: true }).inputValue()
   expect(link).toBe(screen.url().replace('?screen', ''))
+  expect(await screen.getByRole('button', { name: 'Buzz' }).isVisible()).toBe(false)
   const [ada, ben] = await Promise.all([open('ada', link), open('ben', link)])
   await Promise.all([reads(ada, 'Ask a question'), reads(ben, 'Ask a question')])
   const cy = await open('cy', link)
