@@ -4,6 +4,7 @@ import { ARRIVAL_TIMEOUT } from '../../library/room/arrival.ts'
 import { GRACE } from '../../shared/room/people-tracker.ts'
 import type { Person, Rules } from '../../shared/room/rules.ts'
 import { Machine } from '../supervisor/machine.ts'
+import { MeshedRooms } from './meshed-rooms.ts'
 import { beginOpening, open } from './opened-rooms.ts'
 import { Rooms, type RoomTab } from './rooms.ts'
 
@@ -68,4 +69,15 @@ test('O24: a newcomer stops waiting for a leader that never runs onPeople', asyn
   const cy = await beginOpening(rooms, new Machine(), 'cy', START)
   await rooms.pass(ARRIVAL_TIMEOUT + 1_000)
   expect(cy.atOpening).toEqual({ state: START, waiting: null })
+})
+
+test('O24: the founder and each distant newcomer are in the state, although a newcomer catches up before its admission', async () => {
+  const rooms = new MeshedRooms()
+  rooms.network.roundTrip = 100
+  for (let k = 0; k < 4; k++) {
+    const name = `player-${k}`
+    const { handle, room } = await rooms.open(name, { start: START, me: { name }, onPeople: listNames as never })
+    expect(await rooms.settle(handle.waitForState().then(() => room.state))).toEqual({ names: expect.arrayContaining([name]) })
+    await rooms.clock.pass(2_000)
+  }
 })
