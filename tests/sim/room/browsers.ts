@@ -27,6 +27,8 @@ const WAITING_MAX = 20
 export class RoomBrowsers extends Browsers {
   /** Set it before the room is created. */
   app: { readonly hasTasks: boolean; readonly historyLength?: number } = { hasTasks: false }
+  /** Called before each page load, to decide whether the page is a screen. */
+  screens: ((page: SimPage) => void) | undefined
   /** The sum of the losses that members have reported. */
   reported: Loss = { commands: 0, tasks: 0 }
   readonly #random = this.simulation.prng('app')
@@ -128,6 +130,7 @@ export class RoomBrowsers extends Browsers {
   }
 
   protected override load(page: SimPage): void {
+    this.screens?.(page)
     const clock = new RoomClock(() => page.clock.wall())
     const scheduler = new Scheduler(clock)
     const { people, handleClockFrame } = scheduler

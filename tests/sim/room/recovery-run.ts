@@ -12,6 +12,8 @@ import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
 import { counterOf } from './counter.ts'
 import { RoomBrowsers, UNIQUE_ANSWERS } from './browsers.ts'
 import { reloadStopped, reunite } from './reunion.ts'
+import { randomScreens } from './random-screens.ts'
+import { runScreenSeed } from './screen-run.ts'
 import { runSplitSeed } from './split-run.ts'
 
 export interface RoomRecoveryResult extends Pick<RunResult, 'seed' | 'violation' | 'steps'> {
@@ -26,12 +28,15 @@ const BUDGET = 400_000
 const FAULTS_FOR: Millis = 90_000
 const MACHINES_MAX = 5
 
-/** What `npm run sim -- --rooms` runs for a seed: random faults, and then clean splits in a new room. */
+/** What `npm run sim -- --rooms` runs for a seed: random faults, clean splits and a party with a screen, each in a new room. */
 export async function runRoomRecoverySeed(options: Parameters<typeof runFaultSeed>[0]): Promise<RoomRecoveryResult> {
-  const result = await runFaultSeed(options)
-  if (result.violation !== null) return result
-  const { violation, steps } = await runSplitSeed(options)
-  return { ...result, violation, steps: result.steps + steps }
+  let result = await runFaultSeed(options)
+  for (const run of [runSplitSeed, runScreenSeed]) {
+    if (result.violation !== null) break
+    const { violation, steps } = await run(options)
+    result = { ...result, violation, steps: result.steps + steps }
+  }
+  return result
 }
 
 export async function runFaultSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRecoveryResult> {
@@ -42,6 +47,7 @@ export async function runFaultSeed({ seed, trace }: { readonly seed: number; rea
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), sessions: SESSIONS })
   const prng = simulation.prng('people')
   browsers.app = { hasTasks: seed % 2 === 0 }
+  browsers.screens = randomScreens(simulation)
   const faults = new RoomFaults(browsers, prng)
   void browsers.createRoom(faults.newMachine())
   await simulation.run(2_000)

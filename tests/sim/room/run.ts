@@ -8,6 +8,7 @@ import { Simulation } from '../../../shared/sim/simulation.ts'
 import type { Trace } from '../../../shared/sim/simulation.ts'
 import { counterOf } from './counter.ts'
 import { RoomBrowsers } from './browsers.ts'
+import { randomScreens } from './random-screens.ts'
 import type { Browsers } from '../recovery/browsers.ts'
 
 export type RoomRunResult = Pick<RunResult, 'seed' | 'violation' | 'steps' | 'answered'>
@@ -20,6 +21,7 @@ const MACHINES_MAX = 4
 export async function runRoomSeed({ seed, trace }: { readonly seed: number; readonly trace?: Trace }): Promise<RoomRunResult> {
   const simulation = new Simulation({ seed, budget: BUDGET, trace: trace ?? null })
   const browsers = new RoomBrowsers(simulation, { ...profileOf(seed), restAfter: Infinity })
+  browsers.screens = randomScreens(simulation)
   const prng = simulation.prng('people')
   void browsers.createRoom(browsers.newMachine())
   await simulation.run(2_000)

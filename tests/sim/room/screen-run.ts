@@ -16,7 +16,7 @@ import { counterOf } from './counter.ts'
 import { reunite } from './reunion.ts'
 
 export const ON_TIME = 'a countdown on the screen never waits for a phone'
-const KEEPER_LEADS = 'a keeper leads, and one on a server before a screen'
+export const KEEPER_LEADS = 'a keeper leads, and one on a server before a screen'
 
 /** What else is in the room, besides the screen and the phones. */
 export const COMPANIONS = ['nothing', 'tab in its browser', 'screen in its browser', 'screen', 'server'] as const

@@ -20,6 +20,7 @@ import { createSeededNode, storeFirstNode } from '../../../shared/supervisor/cre
 import type { RunResult } from '../harness/run-result.ts'
 import { Browsers, FIRST } from '../recovery/browsers.ts'
 import { profileOf } from '../recovery/run.ts'
+import { randomScreens } from './random-screens.ts'
 
 export const FIRES_ONCE = 'a timer fires at most once for a time, and not after it was cancelled'
 export const NEVER_EARLY = 'no timer fires early'
@@ -81,6 +82,7 @@ export async function runTimersSeed({ seed, trace }: { readonly seed: number; re
 class AlarmBrowsers extends Browsers {
   interrupted = 0
   readonly #prng = this.simulation.prng('people')
+  readonly #screens = randomScreens(this.simulation)
   readonly #members = new WeakMap<SimPage, Member>()
   /** What a browser stores of the room's clock, by machine. */
   readonly #offsets = new Map<number, Millis>()
@@ -143,7 +145,10 @@ class AlarmBrowsers extends Browsers {
     if (new Set(this.pages.map((page) => JSON.stringify(this.stateOf(page)))).size > 1) return 'the states differ'
     const { endsAt, rings, people } = this.stateOf(this.pages[0])
     if (endsAt !== null && rings.at(-1) !== 1) return 'the timer has not fired'
-    const ids = members.map(({ client }) => client.host.options.person.id)
+    // A screen that shows nothing is not a person.
+    const ids = members
+      .map(({ client }) => client.host.options)
+      .flatMap(({ screen, person }) => (screen?.() === undefined ? person.id : []))
     return people.toSorted().join() === ids.toSorted().join() ? null : `onPeople last got ${people.join()}`
   }
 
@@ -172,6 +177,7 @@ class AlarmBrowsers extends Browsers {
   }
 
   protected override load(page: SimPage): void {
+    this.#screens(page)
     const clock = new RoomClock(() => page.clock.wall())
     clock.offset = this.#offsets.get(page.machine) ?? 0
     clock.onOffsetChanged = () => this.#offsets.set(page.machine, clock.offset)
