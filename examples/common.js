@@ -19,6 +19,7 @@ const SIDEBAR = `<aside>
     <label>Link <input id="link" readonly /></label>
   </section>
 </aside>`
+const OFFLINE = 'The server does not answer, so nobody can join. This page keeps trying.'
 const REASONS = {
   anybody: 'Nobody who has this room is here. If nobody comes, ask whoever sent the link to open it.',
   state: 'Loading the room from the others.',
@@ -73,14 +74,21 @@ export function showRoom(room) {
   // After goOn, both sides may agree on different things. So a person decides, never the page.
   $('go-on').addEventListener('click', () => room.goOn())
 
-  room.subscribe(({ people, waiting }) => {
+  room.subscribe(({ people, waiting, online }) => {
     $('count').textContent = people.length === 1 ? 'Only you' : `${people.length} here`
     $('boats').replaceChildren(...people.slice(0, 5).map(({ id }) => boatOf(id)))
     $('people').replaceChildren(...people.map((one) => element('li', {}, boatOf(one.id), nameOf(one) + (one.isMe ? ' (you)' : ''))))
-    $('notice').hidden = waiting === null
+    $('notice').hidden = online && waiting === null
     $('go-on').hidden = waiting?.for !== 'people'
-    setText($('reason'), waiting === null ? '' : reasonFor(waiting))
+    setText($('reason'), noticeFor(waiting, online))
   })
+}
+
+function noticeFor(waiting, online) {
+  if (waiting === null) return online ? '' : OFFLINE
+  if (online) return reasonFor(waiting)
+  // Without the server, the page cannot know whether anybody is here.
+  return waiting.for === 'anybody' ? OFFLINE : `${OFFLINE} ${reasonFor(waiting)}`
 }
 
 function reasonFor(waiting) {

@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, afterEach, expect, test } from 'vitest'
 import { qrCode } from '../../client/ui/list/qr-code.ts'
 import { startServer } from '../../server/server.ts'
+import { blockSignaling } from '../support/block-signaling.ts'
 import { TestEnvironment } from '../support/environment.ts'
 import { builtPage, type Site } from '../support/site.ts'
 
@@ -206,4 +207,57 @@ test('the list of examples has no axe violations', async () => {
 test.each(['seats', 'buzzer', 'four'])('%s example: a link to a room with no members online tells the user what to do', async (name) => {
   const page = await open('Ben', `${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0ODw`)
   await page.getByText('ask whoever sent the link to open it').waitFor()
+})
+
+/** A page whose errors are expected. */
+async function failingPage(name: string): Promise<Page> {
+  const page = await open(name, 'about:blank')
+  return page.removeAllListeners('pageerror').removeAllListeners('console')
+}
+
+test.each(['seats', 'buzzer', 'four'])('%s example: an incomplete link is explained, and the user can start a new room', async (name) => {
+  const page = await failingPage('Ben')
+  await page.goto(`${(await environment.site()).url}examples/${name}.html#AAECAwQFBgcICQoLDA0OD`)
+  await reads(page, 'This link is incomplete.')
+  await page.getByRole('link', { name: 'Start a new room' }).click()
+  await page.getByLabel('Your name').waitFor()
+})
+
+test('an example joins the room when the whole link is pasted over an incomplete link', async () => {
+  const ada = await open('Ada', `${(await environment.site()).url}examples/seats.html`)
+  await reads(ada, 'Take a seat.')
+  const ben = await failingPage('Ben')
+  await ben.goto(ada.url().slice(0, -1))
+  await reads(ben, 'This link is incomplete.')
+  await ben.goto(ada.url())
+  await expect.poll(() => listed(ada, 'Who is here')).toHaveLength(2)
+})
+
+test('an example tells an invited user that the server does not answer, until it does', async () => {
+  const ada = await open('Ada', `${(await environment.site()).url}examples/seats.html`)
+  await reads(ada, 'Take a seat.')
+  const ben = await failingPage('Ben')
+  const unblock = await blockSignaling(ben)
+  await ben.goto(ada.url())
+  await ben.getByText('The server does not answer').waitFor()
+  expect(await ben.getByRole('alert').textContent()).not.toContain('Nobody who has this room')
+  unblock()
+  await ben.getByRole('alert').waitFor({ state: 'hidden' })
+})
+
+test('an example asks for a name on the first screen of a phone, and draws no QR code of a localhost link', async () => {
+  const page = await open('Ada', 'about:blank')
+  await page.setViewportSize({ width: 375, height: 667 })
+  await page.route('**/addresses', (route) => route.fulfill({ json: { addresses: [] } }))
+  await page.goto(`${(await environment.site()).url}examples/seats.html`)
+  await page.getByText('This link works only on this computer.').waitFor()
+  expect.soft(await page.getByRole('img', { name: 'QR code' }).count()).toBe(0)
+  expect(await page.getByLabel('Your name').evaluate((node) => node.getBoundingClientRect().bottom)).toBeLessThan(667)
+})
+
+test("four in a row example: a reaction appears in both browsers with its sender's name, and disappears", async () => {
+  const [ada, ben] = await openInTwoBrowsers('four.html')
+  const bubbles = [ada.getByRole('log').getByText('👏 Ben'), ben.getByRole('log').getByText('👏 You')]
+  await Promise.all([...bubbles.map((bubble) => bubble.waitFor()), button(ben, 'Applaud').press('Enter')])
+  for (const bubble of bubbles) await bubble.waitFor({ state: 'detached' })
 })

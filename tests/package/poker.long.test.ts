@@ -2,15 +2,15 @@
  * The planning poker example, copied out of the packed file into an empty folder. Its dependencies are linked from this checkout. With
  * NPM_INSTALL=1, npm downloads them as it does for a user.
  */
-import { spawn } from 'node:child_process'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { stripVTControlCharacters } from 'node:util'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { blockSignaling } from '../support/block-signaling.ts'
 import { startChromium, type Machine } from '../support/browser.ts'
 import { killMachine } from '../support/kill.ts'
 import { isPosix } from '../support/platform.ts'
+import { startApp, userEnv } from './app-server.ts'
 import { Packed, ROOT, run, shell } from './packed.ts'
 
 interface Player {
@@ -22,9 +22,7 @@ interface Player {
 const packed = new Packed()
 const { folder, installed, modules } = packed
 const problems: string[] = []
-/** Without the variables of this test run, such as VITEST and NODE_ENV. */
-const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:VITEST|NODE_ENV$|TEST$)/.test(name)))
-const npm = (...words: string[]) => run('npm', words, { cwd: folder, shell, env })
+const npm = (...words: string[]) => run('npm', words, { cwd: folder, shell, env: userEnv })
 
 function dependenciesOf(project: string): Record<string, string> {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
@@ -53,21 +51,6 @@ test('the poker example passes its type check and its own test, and builds', { t
   expect(existsSync(join(folder, 'dist/index.html'))).toBe(true)
 })
 
-/** Starts Vite's development server, and returns its address. */
-function serve(): Promise<string> {
-  const vite = spawn(process.execPath, [join(modules, 'vite/bin/vite.js')], { cwd: folder, env, stdio: ['pipe', 'pipe', 'inherit'] })
-  onTestFinished(() => void vite.kill('SIGKILL'))
-  return new Promise((resolve, reject) => {
-    let output = ''
-    vite.stdout.on('data', (chunk) => {
-      output += String(chunk)
-      const [, address] = /Local: +(http:\S+)\s/.exec(stripVTControlCharacters(output)) ?? []
-      if (address !== undefined) resolve(address)
-    })
-    vite.once('exit', () => reject(new Error(`Vite ended: ${output}`)))
-  })
-}
-
 /** Opens the link in a new browser profile. */
 async function joinAs(name: string, link: string): Promise<Player> {
   const machine = await startChromium()
@@ -89,6 +72,29 @@ const card = ({ page }: Player, name: string) => page.getByRole('button', { name
 const sees = ({ page }: Player, name: string) => page.getByRole('img', { name, exact: true }).waitFor()
 const reads = ({ page }: Player, text: string) => page.getByRole('status').getByText(text).waitFor()
 
+test.skipIf(!isPosix)(
+  'poker under `npm start` plays a round, and explains a missing server and an incomplete link',
+  { timeout: 180_000 },
+  async () => {
+    if (!existsSync(join(folder, 'dist'))) await npm('run', 'build')
+    const ada = await joinAs('Ada', await startApp(folder, 'npm start'))
+    const ben = await joinAs('Ben', ada.page.url())
+    await sees(ada, 'Ben: no card')
+    await ask(ben, 'Login page')
+    await card(ada, '3').click()
+    await card(ben, '5').click()
+    await reads(ada, 'The average is 4.')
+    expect(await ada.page.getByRole('img', { name: 'QR code' }).count()).toBe(0)
+
+    const page = await ben.machine.context.newPage()
+    await blockSignaling(page)
+    await page.goto(ada.page.url().slice(0, -1))
+    await page.getByText('This link is incomplete.').waitFor()
+    await page.getByRole('link', { name: 'Start a new room' }).click()
+    await page.getByRole('alert').getByText('The server does not answer').waitFor()
+  },
+)
+
 /** Changes `ask` on disk: a round lasts 15 seconds, and its story names the player whose tab ran the command, which is the leader. */
 async function editAskCommand(players: readonly Player[]): Promise<void> {
   const updates = players.map(({ page }) => page.waitForEvent('console', (message) => message.text().includes('hot updated: /src/App.tsx')))
@@ -102,7 +108,7 @@ test.skipIf(!isPosix)(
   'three browsers play poker through a reload, a hot reload and a killed leader while a timer runs',
   { timeout: 300_000 },
   async () => {
-    const ada = await joinAs('Ada', await serve())
+    const ada = await joinAs('Ada', await startApp(folder, 'npm run dev -- --port $PORT'))
     const [ben, cy] = [await joinAs('Ben', ada.page.url()), await joinAs('Cy', ada.page.url())]
     const players = [ada, ben, cy]
     for (const player of players) await player.page.getByText('3 here').waitFor()

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { createBallot, findBallot } from './ballots.ts'
 import { averageOf, CARDS } from './poker.ts'
 import { nameOf, room, useRoom } from './room.ts'
-import { Header, Sidebar, Waiting } from './Shell.tsx'
+import { Header, Offline, Sidebar, Waiting } from './Shell.tsx'
 
 export function App() {
   const { state } = useRoom()
@@ -13,6 +13,7 @@ export function App() {
       <main>
         <h1>{state.story || 'What do you want to estimate?'}</h1>
         <Status />
+        <Offline />
         <Waiting />
         <Table />
         <Hand key={state.round} />

@@ -1,4 +1,4 @@
-/** The parts around the game, which any room can use: the user's name, the link with its QR code, and what the room is waiting for. */
+/** The parts around the game, which any room can use: the user's name, the link with its QR code, and any problem with the room. */
 import createQrCode from 'qrcode-generator'
 import { useMemo, useState } from 'react'
 import { nameOf, room, setName, useRoom } from './room.ts'
@@ -37,11 +37,21 @@ export function Header() {
   )
 }
 
-export function Waiting() {
-  const { waiting } = useRoom()
-  if (waiting === null) return null
+export function Offline() {
+  if (useRoom().online) return null
   return (
-    <div id="notice" role="alert">
+    <div className="notice" role="alert">
+      The server does not answer, so nobody can join. This page keeps trying.
+    </div>
+  )
+}
+
+export function Waiting() {
+  const { waiting, online } = useRoom()
+  // Without the server, the page cannot know whether anybody is here.
+  if (waiting === null || (waiting.for === 'anybody' && !online)) return null
+  return (
+    <div className="notice" role="alert">
       {waiting.for === 'people' ? (
         <>
           <p>
