@@ -74,8 +74,14 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
     expect((await sh('node seat.test.js')).stderr).toBe('')
   })
 
-  test('shares the seat between two browsers under the development server', async () => {
-    await expectSharedSeat(await startApp(folder, 'npx --no -- vite --port $PORT'))
+  test('shares the seat on the development server's players page', async () => {
+    const page = await (await browser).newPage()
+    onTestFinished(() => page.close())
+    await page.goto(`${await startApp(folder, 'npx --no -- vite --port $PORT')}flotilla/players`)
+    const ben = page.frameLocator('[title=Ben]')
+    await ben.getByText('Free').waitFor()
+    await Promise.all([page.waitForEvent('console', (line) => line.text().includes('Ben: take(')), ben.getByRole('button').click()])
+    await page.frameLocator('[title=Dee]').getByText('Taken').waitFor()
   })
 
   test('builds without a warning, and shares the seat when server.js serves the build', async () => {
