@@ -257,7 +257,7 @@ test('an example asks for a name on the first screen of a phone, and draws no QR
 
 test("four in a row example: a reaction appears in both browsers with its sender's name, and disappears", async () => {
   const [ada, ben] = await openInTwoBrowsers('four.html')
-  const bubbles = [ada.getByRole('log').getByText('👏 Ben'), ben.getByRole('log').getByText('👏 You')]
-  await Promise.all([...bubbles.map((bubble) => bubble.waitFor()), button(ben, 'Applaud').press('Enter')])
+  const bubbles = [ada.getByRole('log').getByText('😢 Ben'), ben.getByRole('log').getByText('😢 You')]
+  await Promise.all([...bubbles.map((bubble) => bubble.waitFor()), button(ben, 'Cry').press('Enter')])
   for (const bubble of bubbles) await bubble.waitFor({ state: 'detached' })
 })
