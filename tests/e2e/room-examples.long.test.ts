@@ -241,7 +241,7 @@ test('an example tells an invited user that the server does not answer, until it
   await ben.goto(ada.url())
   await ben.getByText('The server does not answer').waitFor()
   expect(await ben.getByRole('alert').textContent()).not.toContain('Nobody who has this room')
-  unblock()
+  await unblock()
   await ben.getByRole('alert').waitFor({ state: 'hidden' })
 })
 

@@ -74,7 +74,7 @@ describe.skipIf(!isPosix).each(majors)('the first app of the manual on Vite %i',
     expect((await sh('node seat.test.js')).stderr).toBe('')
   })
 
-  test('shares the seat on the development server's players page', async () => {
+  test('shares the seat on the players page of the development server', async () => {
     const page = await (await browser).newPage()
     onTestFinished(() => page.close())
     await page.goto(`${await startApp(folder, 'npx --no -- vite --port $PORT')}flotilla/players`)
