@@ -34,7 +34,7 @@ export class Presence {
     if (length > LIMITS.roomShows)
       throw new Error(
         `\`me\` has ${length} bytes as JSON, and there is room for ${LIMITS.roomShows}. Put the rest into the state, ` +
-          'or use room.send for what passes, such as a stroke in progress.',
+          'or use room.send for short-lived data, such as a stroke in progress.',
       )
     this.#all = all
     this.#text = text

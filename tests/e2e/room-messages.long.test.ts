@@ -44,6 +44,28 @@ test('O23: strokes reach another browser and another tab of the same person, and
   for (const { page } of [...tabs, old]) await page.close()
 })
 
+test('O23: messages use the unreliable data channel, and are dropped while it has a backlog', async () => {
+  const ada = await rooms.open('ada', 'ada', '', APP)
+  const ben = await rooms.open('ben', 'ben', (await ada.view()).link, APP)
+  const sent = await ada.page.evaluate(
+    () =>
+      new Promise<number>((resolve) => {
+        let [checks, frames] = [0, 0]
+        Object.defineProperty(RTCDataChannel.prototype, 'bufferedAmount', {
+          get(this: RTCDataChannel) {
+            if (this.ordered) return 0
+            this.send = () => void frames++
+            if (++checks === 10) resolve(frames)
+            return checks <= 3 ? 0 : 20_000
+          },
+        })
+        setInterval(() => room.send({ pen: 'ada' }), 16)
+      }),
+  )
+  expect([sent, await ben.do('count')]).toEqual([3, 1])
+  for (const { page } of [ada, ben]) await page.close()
+})
+
 test('a page whose server has no signaling is offline, and still agrees on commands alone', async () => {
   const tab = await rooms.open('ada', 'ada', '', SEATS.replace('{', "{ server: '/missing/',"))
   await until('the page is offline', () => tab.page.evaluate(() => !room.getSnapshot().online))

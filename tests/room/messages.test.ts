@@ -165,6 +165,19 @@ test('O23: each handle receives until it leaves, and a handler that two handles 
   expect(onMessage.mock.calls).toEqual(ben.received.slice(0, 2))
 })
 
+test('O23: onMessage is not called before openRoom has resolved', async () => {
+  const { rooms, ada } = await two()
+  const options = { ...COUNTER, onMessage: vi.fn() }
+  const { member, handle } = await rooms.open('cy', options)
+  await rooms.until(() => ada.room.people.length === 3)
+  ada.room.send('early')
+  await rooms.clock.pass(3_000)
+  await rooms.settle(member.whenReady(handle, options))
+  ada.room.send('late')
+  await rooms.clock.pass(100)
+  expect(options.onMessage.mock.calls).toEqual([['late', ada.room.me.id]])
+})
+
 test('O23: a message that is sent just before leaving arrives', async () => {
   const { rooms, ada, ben } = await two()
   ben.room.send('bye')
