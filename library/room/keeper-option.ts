@@ -52,8 +52,8 @@ export class KeeperOption {
 
 /** No value throws, because apps spread their own objects into the options. */
 function whyIgnored({ isPage, ports }: KeeperEnvironment, { keeper, folder }: UntypedRoomOptions): string | null {
-  if ((keeper ?? false) === false) return null
+  if (!keeper) return null
   if (isPage !== true) return folder === undefined ? 'in Node that needs a `folder`' : null
-  if (keeper !== true) return 'the option must be true or false'
+  if (typeof keeper !== 'boolean') return 'the option must be true or false'
   return ports.locks === null ? 'the page cannot store anything. Use https or localhost, and allow site data' : null
 }
