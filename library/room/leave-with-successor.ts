@@ -4,8 +4,8 @@ import type { Millis } from '../../shared/host/ports.ts'
 import { isNeeded } from '../../shared/keeper/headless-member.ts'
 import { reaches } from '../../shared/replica/levels.ts'
 
-/** A newcomer may never catch up, for example if its storage is full. */
-const PROMOTED_WITHIN: Millis = 2_000
+/** Covers admission on a slow network. A newcomer may never catch up, for example if its storage is full. */
+const PROMOTED_WITHIN: Millis = 5_000
 const POLL_MS: Millis = 20
 
 /** Calls `leave`, and does so synchronously unless there is a successor to wait for. A screen hands over like a keeper in Node. */

@@ -37,6 +37,7 @@ export class MeshedRooms {
     }
     const place: RoomEnvironment = {
       ports,
+      isPage: true,
       notes: new Map(),
       server: 'http://localhost/',
       secret: this.#secret,
