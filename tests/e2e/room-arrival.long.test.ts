@@ -1,7 +1,7 @@
 /** A newcomer's first commands in an app with `onPeople`, with the built room.js in real browsers. */
 import { expect, onTestFinished, test } from 'vitest'
 import { unpackReleasedPrograms } from '../support/released-programs.ts'
-import { RoomEnvironment } from '../support/room-tab.ts'
+import { RoomEnvironment, settled } from '../support/room-tab.ts'
 
 const GAME = `{
   start: { players: {} },
@@ -27,7 +27,9 @@ test.each(['this build', '5f98917a'] as const)(
         `openRoom({ ...${GAME}, link: '${link}', as: '${name}' }).then((room) => (window.game = room).state.players[room.me.id])`,
       )
     expect(await join('Ben')).toEqual({ points: 0 })
+    await settled([ada], { voters: 2 })
     await page.evaluate('game.leave()')
+    await settled([ada], { voters: 1 })
     await ada.page.reload()
     await ada.page.evaluate('opened.then((room) => room.do.readPoints()).catch(() => {})')
     expect(await join('Cy')).toEqual({ points: 0 })
