@@ -184,8 +184,9 @@ function promote(cluster: LeaderClusterStatus): AutopilotAction | null {
   const voterSlots =
     cluster.votersMax + (inForce.voters.some(mayGo) || inForce.learners.some((learner) => isKeeper(cluster, learner.node)) ? 1 : 0)
   if (inForce.voters.length >= voterSlots) return null
+  const isSlotReserved = inForce.voters.length >= cluster.votersMax && !inForce.voters.some(mayGo)
   for (const learner of inForce.learners.toSorted((a, b) => priorityOf(cluster, b) - priorityOf(cluster, a))) {
-    if (!isPromotable(cluster, learner)) continue
+    if (!isPromotable(cluster, learner) || (isSlotReserved && !isKeeper(cluster, learner.node))) continue
     // A screen will lead, and its round trip may only reflect the slow network of the phone that leads now.
     if (isTooSlow(cluster, learner) && tabOf(cluster, learner.node)?.isScreen !== true) continue
     const next = { voters: [...inForce.voters, learner], learners: inForce.learners.filter((other) => other !== learner) }

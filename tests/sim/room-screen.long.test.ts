@@ -9,6 +9,10 @@ test.each(SEEDS)('O22: a countdown never waits for phones, and losing the screen
   expect((await runScreenSeed({ seed })).violation).toBeNull()
 })
 
+test('A17: a fifth phone does not take the extra vote of a screen that is still catching up', async () => {
+  expect((await runScreenSeed({ seed: 36 })).violation).toBeNull()
+})
+
 async function threePhones(): Promise<Party> {
   const party = new Party(1)
   onTestFinished(() => expect(party.simulation.violation).toBeNull())
