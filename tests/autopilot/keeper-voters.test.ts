@@ -97,6 +97,11 @@ describe('A17: voters while a keeper leads', () => {
     expect(askForTransfer({ keepers: ['K'], voters: ['A', 'K'], known: { K: { matchIndex: 0 } } })).toBe('nothing')
   })
 
+  test('reserves the sixth vote for a keeper that is still catching up', () => {
+    const voters = ['A', 'B', 'C', 'D', 'E']
+    expect(ask({ keepers: ['K'], voters, learners: ['F', 'K'], known: { K: { matchIndex: 0 } } })).toBe('nothing')
+  })
+
   test('a stopping keeper promotes only a tab that has replied since it began to stop', () => {
     expect(ask({ voters: ['A'], learners: ['B'], leaves: 50, known: { B: { ago: 10 } } })).toBe('A B')
     expect(ask({ voters: ['A'], learners: ['B'], leaves: 50, known: { B: { ago: 60 } } })).toBe('nothing')
