@@ -1,5 +1,5 @@
 /**
- * The leader of a room runs a linearizable read on behalf of a newcomer, whose own read would have to wait for admission (I11). The read
+ * The leader of a room runs a linearizable read on behalf of a newcomer, whose own read would have to wait for admission (O25). The read
  * starts when the leader first hears of the tab, so it covers what was agreed before that tab got its id, and nothing later.
  */
 import { LIMITS } from '../limits.ts'

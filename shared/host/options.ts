@@ -32,7 +32,7 @@ export interface HostOptions {
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only: handles a frame with messages of `room.send`. */
   readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
-  /** Rooms only. With it, a leader runs a read for each newcomer (I11). */
+  /** Rooms only. With it, a leader runs a read for each newcomer (O25). */
   readonly roomClock?: SharedClock | undefined
   /** Gives a command a short label, for cluster panels. */
   readonly words?: CommandLabeler | undefined

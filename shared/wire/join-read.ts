@@ -1,4 +1,4 @@
-/** Frames with which a newcomer to a room gets a read index before it is a member (I11). */
+/** Frames with which a newcomer to a room gets a read index before it is a member (O25). */
 import { cluster, group, uint, type Of } from './codec.ts'
 import { framed } from './frame-kinds.ts'
 

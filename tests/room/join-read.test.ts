@@ -4,7 +4,7 @@ import { frameKind } from '../../shared/wire/envelope.ts'
 import { COUNTER } from './meshed-rooms.ts'
 import { DistantRoom, ROUND_TRIP } from './distant-room.ts'
 
-test('I11: a newcomer opens before admission with the state, all people and the time of the room, and never waits afterwards', async () => {
+test('O25: a newcomer opens before admission with the state, all people and the time of the room, and never waits afterwards', async () => {
   const distant = await DistantRoom.of(3)
   const { room, atOpening } = await distant.join({ clockAhead: 60_000 })
   expect(atOpening).toMatchObject({ state: { count: 1 }, waiting: null, people: 4, leader: null })
@@ -15,7 +15,7 @@ test('I11: a newcomer opens before admission with the state, all people and the 
   expect([...seen]).toEqual(['nothing 4'])
 })
 
-test('I11: `waiting` stays null while admission is slow, and is set when the others are lost before it', async () => {
+test('O25: `waiting` stays null while admission is slow, and is set when the others are lost before it', async () => {
   const distant = await DistantRoom.of(3)
   distant.dropToNewcomer((frame) => !['log', 'read reply'].includes(frameKind(frame) ?? ''))
   const { room, member } = await distant.join()
@@ -25,13 +25,13 @@ test('I11: `waiting` stays null while admission is slow, and is set when the oth
   await distant.until(() => room.waiting?.for === 'people')
 })
 
-test('I11: a newcomer opens after its own read if the leader ignores the request, as an older build does', async () => {
+test('O25: a newcomer opens after its own read if the leader ignores the request, as an older build does', async () => {
   const distant = await DistantRoom.of(3)
   distant.dropToNewcomer((frame) => frameKind(frame) === 'read reply')
   expect((await distant.join()).atOpening).toMatchObject({ state: { count: 1 }, waiting: null, people: 4, leader: expect.any(String) })
 })
 
-test('I11: a newcomer to eight tabs, whose requests are paced, opens with all of them in `people`', async () => {
+test('O25: a newcomer to eight tabs, whose requests are paced, opens with all of them in `people`', async () => {
   const distant = await DistantRoom.of(8)
   expect((await distant.join()).atOpening).toMatchObject({ waiting: null, people: 9 })
 })

@@ -15,7 +15,7 @@ async function search(patches: readonly Patch[]): Promise<readonly Opening.Openi
   return results
 }
 
-test('I11: under faults, a room opens with everything that was agreed before the call, often before admission', async () => {
+test('O25: under faults, a room opens with everything that was agreed before the call, often before admission', async () => {
   const results = await search([])
   expect(results.filter(({ violation }) => violation !== null)).toEqual([])
   expect(results.reduce((sum, { early }) => sum + early, 0)).toBeGreaterThan(SEEDS)

@@ -1,5 +1,5 @@
 /**
- * One run of the opening simulation (O16, I11). Newcomers arrive during the usual faults, and some of them reach only a deposed leader,
+ * One run of the opening simulation (O16, O25). Newcomers arrive during the usual faults, and some of them reach only a deposed leader,
  * or fetch their log from a follower that is behind. Some pages behave like older builds, and every page opens the room a second time.
  */
 import { CatchUp } from '../../../library/room/catch-up.ts'
