@@ -60,8 +60,10 @@ async function until(clock: Clock, holds: () => boolean): Promise<void> {
   while (!holds()) await new Promise<void>((resolve) => clock.wake(clock.now() + POLL_MS, resolve))
 }
 
-/** True if this tab has no pending commands and a majority of the other voters is connected and, if this tab leads, fully replicated. */
-export function canSpare({ voters, hosted, peers, members, leader, lastIndex, pending }: Status): boolean {
+/** True if nothing is uncommitted and a majority of the other voters is connected and, if this tab leads, fully replicated. */
+export function canSpare({ voters, hosted, peers, members, leader, lastIndex, commitIndex, pending }: Status): boolean {
+  // A successor may ack its promotion before this leader has stored it. The farewell could not remove the leader then (L14).
+  if (commitIndex < lastIndex) return false
   const others = voters.filter((voter) => !hosted.includes(voter))
   const isReady = (voter: string): boolean => {
     const progress = members.find(({ node }) => node === voter)?.progress ?? null

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Status } from '../../shared/host/status.ts'
 import { canSpare, leaveList } from '../../client/tab/leave-list.ts'
+import { ListClient } from '../../shared/list-client/list-client.ts'
 import { add } from '../supervisor/replicas.ts'
 import { BrowsersFixture, texts } from '../supervisor/fixture.ts'
 
@@ -14,11 +15,12 @@ const STATUS = {
   members: [{ node: 'a', voter: true, progress: null }, other],
   leader: 'a',
   lastIndex: 9,
+  commitIndex: 9,
   pending: 0,
 }
 test.each([
   ['is true if the other voter is connected and up to date', {}, true],
-  ['is false if the other voter is behind', { lastIndex: 10 }, false],
+  ['is false if the other voter is behind', { lastIndex: 10, commitIndex: 10 }, false],
   ['is false if the other voter is disconnected', { peers: [] }, false],
   ['is false if there is no other voter', { voters: ['a'] }, false],
   ['is false without a leader', { leader: null }, false],
@@ -47,4 +49,27 @@ test("K7, G7: a browser that forced its own cluster leaves the list only after t
   await fixture.pass(5_000)
   expect(texts(laptop).toSorted()).toEqual(['milk', 'salt'])
   expect(await fixture.submit(laptop, add('tea'))).toMatchObject({ ok: true })
+})
+
+test("K7, L14: a sole voter with a slow disk leaves only after it has stored its successor's promotion", async () => {
+  const fixture = await BrowsersFixture.open(5)
+  const { clock } = fixture.laptop
+  const options = fixture.options(fixture.laptop, 'a')
+  const open = options.disk.open.bind(options.disk)
+  options.disk.open = async (node, begin) => {
+    const opened = await open(node, begin)
+    if (!opened.ok) return opened
+    const { journal } = opened.value
+    const append = journal.append.bind(journal)
+    journal.append = (number, record) => new Promise((resolve) => clock.wake(clock.now() + 130, () => resolve(append(number, record))))
+    return opened
+  }
+  const opening = ListClient.open(options, () => {}, {})
+  await fixture.pass(1_000)
+  const client = await opening
+  const phone = await fixture.tab(fixture.phone, 'b')
+  let hasLeft = false
+  void leaveList(fixture.laptop, { client, leave: () => client.leave() }).then(() => (hasLeft = true))
+  await fixture.until(() => hasLeft)
+  expect(await fixture.submit(phone, add('tea'))).toMatchObject({ ok: true })
 })
