@@ -3,9 +3,12 @@
  * starts when the leader first hears of the tab, so it covers what was agreed before that tab got its id, and nothing later.
  */
 import { LIMITS } from '../limits.ts'
+import { configurationOf, type RaftNode } from '../raft/node.ts'
 import type { Index } from '../raft/types.ts'
 import { decodeReadReply, decodeReadRequest, encodeReadReply, encodeReadRequest, type JoinReadReply } from '../wire/join-read.ts'
+import { describeDevice } from './device.ts'
 import type { HostContext } from './host-context.ts'
+import type { HostOptions } from './options.ts'
 import type { Millis, TabId } from './ports.ts'
 import type { Reads } from './reads.ts'
 
@@ -64,6 +67,15 @@ interface NewcomerRead {
   askedAt: Millis | null
 }
 
+/**
+ * True for a page whose machine has all voters. Its newcomer must wait for admission: if the room opened earlier and this page closed,
+ * the newcomer would be left without a vote (A19).
+ */
+function lacksSuccessor(leader: RaftNode, options: HostOptions): boolean {
+  const isPage = describeDevice(options).device !== 'server'
+  return isPage && configurationOf(leader).voters.every(({ machine }) => machine === options.machine)
+}
+
 /** The leader's side. */
 export class JoinReadServer {
   readonly #host: ReadingHost
@@ -77,6 +89,7 @@ export class JoinReadServer {
   begin(tab: TabId): void {
     const { main, reads, options } = this.#host
     if (options.roomClock === undefined || main?.role.name !== 'leader' || this.#reads.has(tab)) return
+    if (lacksSuccessor(main, options)) return
     if (this.#reads.size >= LIMITS.roomTabs && !this.#evictCompleted()) return
     const read: NewcomerRead = { index: null, askedAt: null }
     this.#reads.set(tab, read)

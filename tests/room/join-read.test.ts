@@ -44,3 +44,11 @@ test('O16: a second call in a newcomer waits for a command that was agreed after
   const again = member.whenReady(await member.reopen(COUNTER), COUNTER)
   expect(await distant.settle(again.then(({ state }) => state))).toEqual({ count: 2 })
 })
+
+test('O25, A19: the second member goes on alone if the first one closes its tab half a round trip after the room has opened', async () => {
+  const distant = await DistantRoom.of(1)
+  const second = await distant.join()
+  await distant.clock.pass(ROUND_TRIP / 2)
+  distant.members[0]!.member.client.leave()
+  expect(await distant.add(second)).toBe(2)
+})
