@@ -1,7 +1,7 @@
 /** Tracks a server's current problems. Each is logged when it begins and ends, and shown in `/healthz` and `/metrics`. */
 import { createAnonymizer, type Logger } from './log.ts'
 
-/** Problem kinds, which are also the names of their log events. docs/running.md explains each. */
+/** Problem kinds, which are also the names of their log events. docs/scaling.md explains each. */
 export const PROBLEM_KINDS = [
   'no-keeper',
   'disk-full',

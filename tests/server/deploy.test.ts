@@ -31,7 +31,7 @@ test('backups and their partial files stay out of Git and the build context, in 
   expect(read('../../.gitignore').split('\n')).toEqual(expect.arrayContaining(patterns))
   // Unlike Git, Docker matches a bare pattern only at the top.
   expect(read('../../.dockerignore').split('\n')).toEqual(expect.arrayContaining(patterns.map((pattern) => `**/${pattern}`)))
-  expect(read('../../docs/running.md')).not.toMatch(/--volume "?(?:\$PWD|\.)/)
+  expect(read('../../docs/kept-lists.md')).not.toMatch(/--volume "?(?:\$PWD|\.)/)
 })
 
 test('compose.yaml limits the log of each service', () => {

@@ -94,7 +94,7 @@ describe.runIf(hasRedis)('a Redis that refuses commands', () => {
     ['no prefix', '', /~flotilla-\S+ &[^\s`]+/],
     ['a key prefix', '?keyPrefix=shop:', /~shop:\S+ &[^\s`]+/],
   ])('N14: the documented ACL for %s permits what the server needs', async (_, query, patterns) => {
-    const [rules = ''] = patterns.exec(readFileSync(join(import.meta.dirname, '../../docs/running.md'), 'utf8')) ?? []
+    const [rules = ''] = patterns.exec(readFileSync(join(import.meta.dirname, '../../docs/scaling.md'), 'utf8')) ?? []
     const redis = await ownRedis()
     await redis.client().call('acl', 'setuser', 'fleet', 'on', '>secret', ...rules.split(' '), '+@all')
     const server = await start({}, { redis: redis.url.replace('//', '//fleet:secret@') + query })
