@@ -138,7 +138,7 @@ class EmbeddedNode<R> implements RunningNode<R> {
 
   /** Sends the queued commands and reads, and awaits `answer`. Rejects if the node stops first. */
   #unlessStopped<T>(answer: Promise<T>): Promise<T> {
-    this.#host.resting.use()
+    this.#host.idle.recordActivity()
     this.#host.propose()
     const stopped = this.stopped.then((why): never => {
       throw new Error(`the node has stopped: ${why}`)

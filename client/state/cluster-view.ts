@@ -1,5 +1,5 @@
 /** The state of the cluster as the page shows it. */
-import { connectedTabsOf, hasMet, isResting, membershipsAfter } from '../../shared/list-client/queries.ts'
+import { connectedTabsOf, hasMet, isIdle, membershipsAfter } from '../../shared/list-client/queries.ts'
 import type { Status } from '../../shared/host/status.ts'
 import type { OpenList } from '../tab/open-list.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
@@ -80,7 +80,7 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
     leader: (status.majority ? tabs.find(({ role }) => role === 'leader')?.id : null) ?? null,
     iceProblem: open.iceProblem(),
     sending: status.pending,
-    rests: isResting(open.client),
+    rests: isIdle(open.client),
     mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
   }
 }

@@ -90,7 +90,7 @@ export class Page {
   }
 
   get #mayPollRarely(): boolean {
-    return this.#list === null || this.#list.isResting
+    return this.#list === null || this.#list.isIdle
   }
 
   get #isFrontVisible(): boolean {

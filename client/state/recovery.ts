@@ -63,7 +63,7 @@ export class RecoveryState {
     const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)
     const canForce = isLeaderless && this.#client.canForceNewCluster
     const isStuck = isLeaderless && (canForce || !status.majority)
-    const isUnderWay = now - this.#pressedAt < IN_PROGRESS_MS && (isStuck || this.#client.isMoving)
+    const isUnderWay = now - this.#pressedAt < IN_PROGRESS_MS && (isStuck || this.#client.isSwitching)
     const hasNewConflict = this.#client.conflicts.some(({ id, isOwn }) => isOwn && !this.#noticed.has(id))
     return {
       copy: isStuck && hasList ? { asOf: agreedAt, waitsFor: lost } : null,

@@ -9,7 +9,7 @@ export interface Browser extends Ports {
   readonly isPrivate: () => boolean
   readonly newerBuild: NewerBuild
   /** Listeners for the transitions of this page's nodes, whichever list is open. */
-  readonly onlookers: TransitionListeners
+  readonly transitionListeners: TransitionListeners
 }
 
 export type TransitionListeners = Set<(transition: TimedTransition) => void>
@@ -21,7 +21,7 @@ export function openBrowser(): Browser {
   const clock = new TabClock(pageSources(() => new Worker(new URL('./clock-worker.ts', import.meta.url), { type: 'module' })))
   let isKnownPrivate = false
   void isPrivateWindow().then((is) => (isKnownPrivate = is))
-  return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: cachePageOffline(), onlookers: new Set() }
+  return { ...portsOfBrowser(clock), isPrivate: () => isKnownPrivate, newerBuild: cachePageOffline(), transitionListeners: new Set() }
 }
 
 /**

@@ -37,7 +37,7 @@ function watchPage(client: () => RunningMember | null, leave: () => void): () =>
     addEventListener('pageshow', ({ persisted }: PageTransitionEvent) => persisted && location.reload(), { once: true })
   }
   addEventListener('pagehide', handlePageHide, { signal })
-  const stopActivity = onUserActivity(() => client()?.host.resting.use())
+  const stopActivity = onUserActivity(() => client()?.host.idle.recordActivity())
   return () => {
     controller.abort()
     stopActivity()

@@ -118,11 +118,11 @@ function reachOf(mesh: LazyMesh): Reach | 'impossible' {
 }
 
 /** Passes a transition to the list's owner and to the page's transition listeners. */
-function emitTransition(transition: Transition, { onlookers }: Browser, events: ListClientEvents): void {
+function emitTransition(transition: Transition, { transitionListeners }: Browser, events: ListClientEvents): void {
   events.transition?.(transition)
-  if (onlookers.size === 0) return
+  if (transitionListeners.size === 0) return
   const timed = { ...plainTransition(transition), at: performance.timeOrigin + performance.now() }
-  for (const listener of onlookers) listener(timed)
+  for (const listener of transitionListeners) listener(timed)
 }
 
 const isRelayed = (path: PeerPath): boolean => path !== 'straight' && path !== 'near'

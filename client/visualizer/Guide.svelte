@@ -23,7 +23,7 @@
     /** The scenario has ended: no more narration will follow. */
     over: boolean
     time: string
-    isMoving: boolean
+    isPlaying: boolean
     speed: { readonly isFull: boolean; readonly toggle: () => void }
     /** Scenarios that the user has finished. */
     finished: ReadonlySet<string>
@@ -48,7 +48,7 @@
     verdict,
     over,
     time,
-    isMoving,
+    isPlaying,
     speed,
     finished,
     rules,
@@ -105,7 +105,7 @@
     >
     <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
-    <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{time}</span>
+    <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isPlaying}>{time}</span>
   </h1>
   <div class="step">
     <p class="told">

@@ -38,7 +38,8 @@
   const personOf = new Map<NodeId, string>()
   setAppearanceContext(
     (people) => new Map(people.map((id) => [id, knownPeople.get(id)?.flag ?? flagOf(id)])),
-    (crew) => new Map(crew.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
+    (participants) =>
+      new Map(participants.map(({ node, person }) => [node, boatOf(node, knownPeople.get(person))?.hue ?? flagOf(person).hue])),
     (node) => clusterView.tabs.some((tab) => tab.device === 'server' && nodeOf(tab) === node),
   )
   const source = new LiveSource(host, clock, { participantOf, awaitsTabs: () => open.mesh.awaitsTabs }, follow)
@@ -64,7 +65,7 @@
   let frame = $derived(playhead.frame)
   let own = $derived(frame.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
   let isElected = $derived(lastElection(source.told) !== null)
-  let names = $derived(namesOf(source.timeline.crew, NARRATION))
+  let names = $derived(namesOf(source.timeline.participants, NARRATION))
 
   goLive()
 

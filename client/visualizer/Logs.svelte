@@ -12,12 +12,12 @@
   import { logOf } from './log-cells.ts'
   import { roleName, NARRATION, TABLE } from './descriptions.ts'
 
-  let { crew, frame }: { crew: readonly Participant[]; frame: ClusterFrame } = $props()
+  let { participants, frame }: { participants: readonly Participant[]; frame: ClusterFrame } = $props()
 
-  let nameOf = $derived(namesOf(crew, NARRATION))
+  let nameOf = $derived(namesOf(participants, NARRATION))
   const flagsOf = getFlagsContext()
-  let flags = $derived(flagsOf(crew.map(({ person }) => person)))
-  let flagOf = $derived(new Map(crew.map(({ node, person }) => [node, flags.get(person)!])))
+  let flags = $derived(flagsOf(participants.map(({ person }) => person)))
+  let flagOf = $derived(new Map(participants.map(({ node, person }) => [node, flags.get(person)!])))
   let parts = $derived(partsOf(frame).map((part) => part.map((id) => frame.nodes.find((node) => node.id === id)!)))
 
   /** Splits the tab number off a name, so that the number stays visible when the name is truncated. */

@@ -21,7 +21,7 @@
   import { edgesOf } from './edges.ts'
 
   interface Props {
-    crew: readonly Participant[]
+    participants: readonly Participant[]
     frame: ClusterFrame
     moving: boolean
     /** The selected nodes. */
@@ -35,7 +35,7 @@
     onpress: () => void
     onmessage: (flight: Flight) => void
   }
-  let { crew, frame, moving, chosen, message, own, onchoose, onpress, onmessage }: Props = $props()
+  let { participants, frame, moving, chosen, message, own, onchoose, onpress, onmessage }: Props = $props()
 
   const id = $props.id()
   const ANIMATION_MS = 400
@@ -43,10 +43,10 @@
   let width = $state(0)
   let height = $state(0)
   let room = $derived({ width, height })
-  let nameOf = $derived(namesOf(crew, NARRATION))
+  let nameOf = $derived(namesOf(participants, NARRATION))
   const huesOf = getHuesContext()
   const isKeeper = getKeepersContext()
-  let hues = $derived(huesOf(crew))
+  let hues = $derived(huesOf(participants))
   // The frame changes on every animation tick, but the layout rarely does. A JSON string compares by value, which avoids recomputing it.
   let layout = $derived(JSON.stringify([frame.nodes.map(({ id }) => id), partsOf(frame)]))
   let parts = $derived<readonly (readonly NodeId[])[]>(JSON.parse(layout)[1])

@@ -79,7 +79,7 @@
         onpredict={(answer) => run.predict(answer)}
         {over}
         time={seconds(playhead.at - source.timeline.begins)}
-        isMoving={playhead.runs !== 'no'}
+        isPlaying={playhead.runs !== 'no'}
         speed={{ isFull: playhead.isFast, toggle: () => (playhead.isFast = !playhead.isFast) }}
         {finished}
         {rules}

@@ -28,7 +28,7 @@
   {#snippet guide()}
     <section aria-label={FILES.recording}>
       <h1 dir="auto" translate="no">{name}</h1>
-      <p>{FILES.about(source.timeline.crew.length, seconds(source.timeline.ends - source.timeline.begins))}</p>
+      <p>{FILES.about(source.timeline.participants.length, seconds(source.timeline.ends - source.timeline.begins))}</p>
       <button type="button" class="button line small" onclick={onclose}>{FILES.back}</button>
     </section>
   {/snippet}

@@ -22,20 +22,20 @@
   const CHAR_WIDTH_PX = 8
 
   let width = $state(0)
-  let nameOf = $derived(namesOf(timeline.crew, NARRATION))
+  let nameOf = $derived(namesOf(timeline.participants, NARRATION))
   let lanes = $derived(laneSpans(timeline, until))
   let marks = $derived(marksOf(timeline, until).filter(({ at }) => at <= playhead.seen))
   /** Reads `until` for reactivity: the timeline grows but stays the same object. */
   let edits = $derived(until >= timeline.begins ? editMarks(timeline) : [])
-  let laneOf = $derived(new Map(timeline.crew.map(({ node }, lane) => [node, lane])))
+  let laneOf = $derived(new Map(timeline.participants.map(({ node }, lane) => [node, lane])))
   let ruler = $derived(rulerOf(timeline.begins, playhead.seen, width))
-  let height = $derived(TOP + LANE * timeline.crew.length - 6)
+  let height = $derived(TOP + LANE * timeline.participants.length - 6)
 
   const x = (at: number): number => ((Math.min(at, ruler.to) - timeline.begins) / (ruler.to - timeline.begins)) * width
 </script>
 
 <ol>
-  {#each timeline.crew as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
+  {#each timeline.participants as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
 </ol>
 <!-- Time runs to the right in every language. -->
 <div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">

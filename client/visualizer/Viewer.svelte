@@ -84,14 +84,14 @@
   let isToolsOpen = $state(false)
   let root: HTMLElement
   let frame = $derived(playhead.frame)
-  let crew = $derived(source.timeline.crew)
+  let participants = $derived(source.timeline.participants)
   /** While playback animates, screen readers announce only the sentences, not each frame. */
-  let isMoving = $derived(playhead.runs !== 'no')
+  let isPlaying = $derived(playhead.runs !== 'no')
   let isFlying = $derived(playhead.isFast && playhead.isPlaying)
 
   let selectedName = $derived.by(() => {
     const { subject } = selection
-    return subject !== null && 'node' in subject ? namesOf(crew, NARRATION)(subject.node) : null
+    return subject !== null && 'node' in subject ? namesOf(participants, NARRATION)(subject.node) : null
   })
 
   // Compared by value: a user action rebuilds the steps, which must not replace the user's selection.
@@ -162,7 +162,7 @@
       <Transcript {playhead} {clock} />
     {:else}
       <div class="clock">
-        <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isMoving}>{clock(playhead.at)}</span>
+        <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
         <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
@@ -170,9 +170,9 @@
       <PartitionStatus {frame} />
       <div class="chart">
         <Mesh
-          {crew}
+          {participants}
           {frame}
-          moving={isMoving}
+          moving={isPlaying}
           chosen={selection.nodes}
           message={selection.message}
           {own}
@@ -215,7 +215,7 @@
             {source}
             {frame}
             subject={selection.subject}
-            {isMoving}
+            {isPlaying}
             {isAsking}
             onselect={showMessages}
             onclose={closeInspector}
@@ -223,7 +223,7 @@
         </div>
       </div>
     {/if}
-    {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {crew} {frame} /></section>{/if}
+    {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {participants} {frame} /></section>{/if}
   </div>
   <!-- A selected node keeps the focus, so that more can be selected. This tells screen readers where its fields are. -->
   <p class="hide" aria-live="polite">{@render said(selectedName === null ? '' : INSPECTOR.shows(selectedName))}</p>

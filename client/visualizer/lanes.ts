@@ -22,7 +22,7 @@ const SHOWN_AS: { readonly [role in NodeView['role']]: Span['is'] } = {
 export function laneSpans(timeline: RecordingTimeline, until: Millis): readonly (readonly Span[])[] {
   const { nodes } = timeline.frameAt(timeline.begins)
   const open = new Map<NodeId, { is: Span['is']; from: Millis }>()
-  const lanes = new Map<NodeId, Span[]>(timeline.crew.map(({ node }) => [node, []]))
+  const lanes = new Map<NodeId, Span[]>(timeline.participants.map(({ node }) => [node, []]))
   for (const { id, role, state } of nodes)
     if (state === 'up' || state === 'paused') open.set(id, { is: SHOWN_AS[role], from: timeline.begins })
   const end = (node: NodeId, at: Millis): void => {

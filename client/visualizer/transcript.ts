@@ -27,8 +27,8 @@ export class RecordingTranscript {
     this.#timeline = timeline
     this.#began = timeline.frameAt(timeline.begins)
     this.#read = timeline.count - timeline.events.length
-    this.#name = namesOf(timeline.crew, NARRATION)
-    this.#narrator = new Narrator(timeline.crew, this.#began, NARRATION)
+    this.#name = namesOf(timeline.participants, NARRATION)
+    this.#narrator = new Narrator(timeline.participants, this.#began, NARRATION)
     this.#progress = new ScenarioProgress(scenario?.steps ?? [], this.#name, this.#began, NARRATION)
   }
 

@@ -29,6 +29,6 @@ export async function waitForArrival(member: ArrivingMember, isBlocked: () => bo
 function isArrivalPending({ client, rules, me }: ArrivingMember): boolean {
   // A member in Node without presence is not a person.
   if (!rules.onPeople || !connectedPeople(client.host).has(me)) return false
-  const { people = [] } = handledIn(client.replica.completing.applied().value)
+  const { people = [] } = handledIn(client.replica.leaderExecution.applied().value)
   return !people.some((key) => idInKey(key) === me)
 }

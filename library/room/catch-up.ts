@@ -46,10 +46,10 @@ export class CatchUp {
     if (isFirstCall && client.host.options.device !== 'server') this.#followJoinRead(client)
   }
 
-  #followJoinRead({ host, phase, replica, isMoving }: RoomClient): void {
+  #followJoinRead({ host, phase, replica, isSwitching }: RoomClient): void {
     if (host.main === null && phase.at !== 'opening') host.joinRead.ask()
     // While tabs are still connecting, `people` is incomplete.
-    const isComplete = host.options.transport.isConnecting !== true && !isMoving && !replica.isOutdated
+    const isComplete = host.options.transport.isConnecting !== true && !isSwitching && !replica.isOutdated
     if (isComplete && host.joinRead.isApplied) this.#finish()
   }
 

@@ -98,16 +98,16 @@ export class MessageReceiver {
   /** Counts and drops whatever `send` would have refused. */
   readonly handleFrame = (tab: TabId, bytes: Uint8Array): void => {
     if (this.handlers.size === 0) return
-    const { routes, traffic, options } = this.#host()
+    const { routes, frames, options } = this.#host()
     const [peer, batch] = [routes.peer(tab), decodeBroadcast(bytes)]
-    if (peer === null || !batch.ok) return traffic.count('broadcast')
+    if (peer === null || !batch.ok) return frames.count('broadcast')
     for (const known of this.#buckets.keys()) if (routes.peer(known) === null) this.#buckets.delete(known)
     for (const json of batch.value) {
       const bucket = take(this.#buckets.get(tab), RECEIVE_RATE, options.clock.now(), costOf(json))
-      if (bucket === null) return traffic.count('broadcast rate')
+      if (bucket === null) return frames.count('broadcast rate')
       this.#buckets.set(tab, bucket)
       const value = parse(json)
-      if (value === undefined) traffic.count('broadcast')
+      if (value === undefined) frames.count('broadcast')
       // In a microtask, so that the app's code does not run inside the transport.
       else queueMicrotask(() => new Set(this.handlers.values()).forEach((handler) => void deliver(handler, value, peer.hello.person.id)))
     }

@@ -106,7 +106,7 @@ class LocalRoom {
   /** Throws if a timer's function fails. */
   #nextTaskAt(): Millis {
     const errors: Error[] = []
-    const { value } = this.replica.completing.applied()
+    const { value } = this.replica.leaderExecution.applied()
     const report: Rules['report'] = (message, thrown) => errors.push(withStackOf(thrown, new Error(message)))
     const task = nextTask({ ...this.#rules, report }, value[0], handledIn(value))
     if (errors.length > 0) throw errors[0]

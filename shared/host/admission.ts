@@ -14,7 +14,7 @@ import { capacityOf, isPart, PART_HEADER } from '../raft/proposal.ts'
 
 type AdmissionReplica = Pick<
   HostedReplica<unknown>,
-  'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'completing' | 'onDemand'
+  'lastSeq' | 'isExpired' | 'lastApplied' | 'time' | 'isValid' | 'leaderExecution' | 'onDemand'
 >
 
 export interface AdmissionResult {
@@ -72,12 +72,12 @@ export class Admission {
     if (node.role.name !== 'leader' || !inputs.some(isProposal)) return { inputs, refusals: [] }
     this.#scan(node)
     const stepSeqs = new Map<string, number>()
-    const { lastApplied, completing } = this.#replica
+    const { lastApplied, leaderExecution } = this.#replica
     // A new leader applies everything from earlier terms together with its first entry. Until then, clients may know a newer level.
     // A follower may also apply a level entry of this term before the leader does (R23).
-    const isCurrent = completing === undefined && node.log.termAt(lastApplied) === node.currentTerm && this.#levelIndex <= lastApplied
+    const isCurrent = leaderExecution === undefined && node.log.termAt(lastApplied) === node.currentTerm && this.#levelIndex <= lastApplied
     // The leader may be another node of this tab than the one whose log is applied here.
-    const isBehind = completing !== undefined && node.log.base.index > lastApplied
+    const isBehind = leaderExecution !== undefined && node.log.base.index > lastApplied
     const now = { time: Math.max(node.log.lastTime, this.#replica.time), isCurrent, isBehind, node }
     const refusals: { to: NodeId | null; refusal: RefusedProposal }[] = []
     // The core must not reject a completed command, because the next one is completed against its effect.
@@ -93,7 +93,8 @@ export class Admission {
           let refusal = this.#check(stepSeqs, command, now)
           if (refusal === 'known') return []
           if (refusal === null) {
-            const entries = completing === undefined ? [command] : capacity > 0 && !isBlocked ? this.#complete(command, completing) : []
+            const entries =
+              leaderExecution === undefined ? [command] : capacity > 0 && !isBlocked ? this.#complete(command, leaderExecution) : []
             capacity -= entries.length
             if (entries.length > 0) {
               stepSeqs.set(session, seq)
@@ -143,8 +144,8 @@ export class Admission {
   }
 
   /** The entries for a command. None if it must wait for a level. */
-  #complete(command: Command, completing: LeaderExecution<unknown>): readonly Command[] {
-    const completion = completing.complete(this.#states.turn, command.bytes)
+  #complete(command: Command, leaderExecution: LeaderExecution<unknown>): readonly Command[] {
+    const completion = leaderExecution.complete(this.#states.turn, command.bytes)
     if (typeof completion === 'number') {
       this.#neededLevel = completion
       return []
@@ -167,9 +168,9 @@ export class Admission {
       this.#levelIndex = 0
       this.#scanned = -1
     }
-    const { lastApplied, completing } = this.#replica
+    const { lastApplied, leaderExecution } = this.#replica
     let { log } = this.#states
-    if (lastApplied > this.#scanned) [this.#scanned, log] = [lastApplied, completing?.applied()]
+    if (lastApplied > this.#scanned) [this.#scanned, log] = [lastApplied, leaderExecution?.applied()]
     // Entries that are gone from the log were applied.
     for (let index = Math.max(this.#scanned, node.log.base.index) + 1; index <= node.log.lastIndex; index++) {
       const body = node.log.at(index)!.body
@@ -178,7 +179,7 @@ export class Admission {
       const { session, seq } = body.command.header
       if (seq === this.#last(session) + 1) this.#appended.set(session, seq)
       else if (!isPart(body.command)) continue
-      log = completing?.follow(log, body.command.bytes)
+      log = leaderExecution?.follow(log, body.command.bytes)
     }
     this.#scanned = node.log.lastIndex
     this.#states = { log, turn: log }

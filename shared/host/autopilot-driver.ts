@@ -62,7 +62,7 @@ export class AutopilotDriver {
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
-    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly completing?: unknown },
+    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly leaderExecution?: unknown },
     now: Millis,
   ): AutopilotAction | null {
     this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
@@ -75,7 +75,7 @@ export class AutopilotDriver {
     const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
     const around = {
       now,
-      tabs: applied.completing === undefined ? tabs() : rankKeepers(tabs().map(asStaying)),
+      tabs: applied.leaderExecution === undefined ? tabs() : rankKeepers(tabs().map(asStaying)),
       farewells: this.#farewells,
       votersMax,
       membersMax,
@@ -84,7 +84,7 @@ export class AutopilotDriver {
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
     const judged = isSettled ? around : withOwnLag(node, around, false)
-    const next = handOver(node, applied.completing !== undefined ? preferNewestBuild(node, judged) : judged)
+    const next = handOver(node, applied.leaderExecution !== undefined ? preferNewestBuild(node, judged) : judged)
     const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
     // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a restarted keeper.
     const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE

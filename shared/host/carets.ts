@@ -67,9 +67,9 @@ export class Carets {
 
   /** Handles a caret frame. Malformed frames and those of another cluster are counted and dropped. */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
-    const { cluster, options, traffic } = this.#host
+    const { cluster, options, frames } = this.#host
     const read = decodeEditing(bytes)
-    if (!read.ok || read.value.cluster !== cluster) return traffic.count('editing')
+    if (!read.ok || read.value.cluster !== cluster) return frames.count('editing')
     const { caret } = read.value
     const before = this.#remote.get(tab)
     if (before?.item !== caret?.item) this.#remote.delete(tab)
@@ -79,7 +79,7 @@ export class Carets {
   }
 
   #broadcast(now: Millis): void {
-    const { cluster, routes, traffic } = this.#host
+    const { cluster, routes, frames } = this.#host
     const [own, sent] = [this.#own, this.#sent]
     const isSame = own?.item === sent?.item && own?.at === sent?.at
     if (cluster === null || (isSame && (own === null || now - this.#sentAt < REPEAT))) return
@@ -87,7 +87,7 @@ export class Carets {
     this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
     // The frame that clears the caret is never repeated, so it must be sent reliably.
-    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= CARET_PROTOCOL) traffic.send(tab, frame, own !== null)
+    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= CARET_PROTOCOL) frames.send(tab, frame, own !== null)
   }
 
   /** Schedules the expiry of carets. No timer runs while there are none. */

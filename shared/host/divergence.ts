@@ -58,7 +58,7 @@ export class DivergenceDetector {
 
   /** Call periodically. Asks a leader for its checksum once after meeting it, and whenever the cluster has gone idle after a change. */
   tick(): void {
-    const { main, cluster, options, traffic } = this.#host
+    const { main, cluster, options, frames } = this.#host
     const { lastApplied } = options.replica
     // Two states can be compared only at the same index, so wait for a pause between entries.
     const isQuiet = lastApplied === main?.log.lastIndex && (lastApplied === this.#appliedAtLastTick || main.rests)
@@ -71,19 +71,19 @@ export class DivergenceDetector {
     const own = this.#checksum()
     if (own === null) return
     this.#request = { ...own, leader, at: now }
-    traffic.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
+    frames.send(leader, encodeChecksum({ cluster, index: own.index, hash: null }))
   }
 
   /** Handles a checksum request or reply. A leader that has applied more in the meantime does not reply, and the follower asks again. */
   handleFrame(tab: TabId, bytes: Uint8Array): void {
-    const { cluster, options, traffic } = this.#host
+    const { cluster, options, frames } = this.#host
     const read = decodeChecksum(bytes)
-    if (!read.ok) return traffic.count('checksum')
+    if (!read.ok) return frames.count('checksum')
     if (read.value.cluster !== cluster) return
     const { index, hash } = read.value
     if (hash === null) {
       const own = index === options.replica.lastApplied ? this.#checksum() : null
-      if (own !== null) traffic.send(tab, encodeChecksum({ cluster, ...own }))
+      if (own !== null) frames.send(tab, encodeChecksum({ cluster, ...own }))
       return
     }
     const request = this.#request

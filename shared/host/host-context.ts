@@ -11,5 +11,5 @@ export interface HostContext {
   readonly hosted: readonly RaftNode[]
   readonly main: RaftNode | null
   readonly routes: Routes
-  readonly traffic: FrameIo
+  readonly frames: FrameIo
 }

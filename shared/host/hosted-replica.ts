@@ -78,7 +78,7 @@ export const UNKNOWN = Symbol('not known whether it was applied')
 
 export class HostedReplica<R> extends Replica<R> {
   /** Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected. */
-  declare readonly completing?: LeaderExecution<unknown>
+  declare readonly leaderExecution?: LeaderExecution<unknown>
   declare readonly onDemand?: OnDemand
 
   constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {

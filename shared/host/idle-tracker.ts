@@ -59,7 +59,7 @@ export class IdleTracker {
   }
 
   /** Records user activity in this tab. Called often, so it must be cheap. */
-  use(): void {
+  recordActivity(): void {
     this.#usedUntil = this.#host.options.clock.now() + this.#after
     if (this.#published === 'active') return
     this.#wakeNodes()

@@ -34,7 +34,7 @@ export class JoinRead {
   /** Asks the tabs that have not been asked yet, because any of them may lead. */
   ask(): void {
     if (this.#reply !== null || this.#askedAt.size >= LIMITS.roomTabs) return
-    const { routes, traffic, options } = this.#host
+    const { routes, frames, options } = this.#host
     const [request, now] = [encodeReadRequest({}), options.clock.now()]
     const early = this.#hasBroadcast ? [] : (options.transport.broadcastEarly?.(request) ?? [])
     this.#hasBroadcast ||= early.length > 0
@@ -42,14 +42,14 @@ export class JoinRead {
     for (const { tab } of routes.peers) {
       if (this.#askedAt.has(tab)) continue
       this.#askedAt.set(tab, now)
-      traffic.send(tab, request)
+      frames.send(tab, request)
     }
   }
 
   handleFrame(tab: TabId, frame: Uint8Array): void {
-    const { cluster, traffic, options } = this.#host
+    const { cluster, frames, options } = this.#host
     const read = decodeReadReply(frame)
-    if (!read.ok) return traffic.count(`read: ${read.error.type}`)
+    if (!read.ok) return frames.count(`read: ${read.error.type}`)
     const askedAt = this.#askedAt.get(tab)
     if (askedAt === undefined || this.#reply !== null || read.value.cluster !== cluster) return
     this.#reply = read.value
@@ -102,9 +102,9 @@ export class JoinReadServer {
   }
 
   handleFrame(tab: TabId, frame: Uint8Array): void {
-    const { traffic, options } = this.#host
+    const { frames, options } = this.#host
     const request = decodeReadRequest(frame)
-    if (!request.ok) return traffic.count(`read: ${request.error.type}`)
+    if (!request.ok) return frames.count(`read: ${request.error.type}`)
     this.begin(tab)
     const read = this.#reads.get(tab)
     if (read === undefined) return
@@ -113,11 +113,11 @@ export class JoinReadServer {
   }
 
   #reply(tab: TabId, { index, askedAt }: NewcomerRead): void {
-    const { cluster, traffic, options } = this.#host
+    const { cluster, frames, options } = this.#host
     if (index === null || askedAt === null || cluster === null || options.roomClock === undefined) return
     this.#reads.delete(tab)
     const time = Math.round(options.roomClock.now(0))
-    traffic.send(tab, encodeReadReply({ cluster, index, time, heldMs: Math.floor(options.clock.now() - askedAt) }))
+    frames.send(tab, encodeReadReply({ cluster, index, time, heldMs: Math.floor(options.clock.now() - askedAt) }))
   }
 
   /** Returning members and older builds never ask for their read. Returns false if all reads are pending. */

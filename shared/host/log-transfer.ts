@@ -47,13 +47,13 @@ export class LogFetcher {
   /** Call when a peer or the signaling server has connected, or a HELLO has changed. */
   update(): void {
     if (this.#resolve === null) return
-    const { routes, cluster, main, traffic, options } = this.#host
+    const { routes, cluster, main, frames, options } = this.#host
     if (main !== null) return this.finish()
     const senders = routes.peers.filter((peer) => this.#canSend(peer))
     if (senders.some(({ tab }) => tab === this.#transfer?.from)) return
     const next = this.#requests < REQUESTS_MAX ? senders[0]?.tab : undefined
     if (next !== undefined) {
-      traffic.send(next, encodeLogRequest({}))
+      frames.send(next, encodeLogRequest({}))
       this.#begin(next)
     } else if (cluster !== null) this.finish()
     else if (this.#requests === 0) this.#begin(options.transport.sendEarly?.(encodeLogRequest({})) ?? null)
@@ -112,8 +112,8 @@ export class LogFetcher {
 
   /** `defect`: what was wrong with the peer's frame. */
   #fail(tab: TabId, defect?: string): void {
-    const { routes, traffic } = this.#host
-    if (defect !== undefined) traffic.count(`log: ${defect}`)
+    const { routes, frames } = this.#host
+    if (defect !== undefined) frames.count(`log: ${defect}`)
     // The early request may have reached a tab that was still opening its nodes.
     if (routes.peer(tab)?.hello.hosted.length !== 0) this.#failed.add(tab)
     this.#cancelTimeout?.()
@@ -131,9 +131,9 @@ export class LogSender {
   }
 
   handleFrame(tab: TabId, frame: Uint8Array): void {
-    const { cluster, traffic } = this.#host
+    const { cluster, frames } = this.#host
     const read = decodeLogRequest(frame)
-    if (!read.ok) return traffic.count(`log: ${read.error.type}`)
+    if (!read.ok) return frames.count(`log: ${read.error.type}`)
     const packed = this.#packedLogFor(tab)
     const log = packed !== null && packed.length <= LOG_BYTES ? packed : new Uint8Array(0)
     // Chunks have equal sizes, because a small last one could overtake the others on a peer link.
@@ -141,7 +141,7 @@ export class LogSender {
     const size = Math.ceil(log.length / count)
     for (let k = 0; k < count; k++) {
       const offset = k * size
-      traffic.send(tab, encodeLogChunk({ cluster, size: log.length, offset, bytes: log.subarray(offset, offset + size) }))
+      frames.send(tab, encodeLogChunk({ cluster, size: log.length, offset, bytes: log.subarray(offset, offset + size) }))
     }
   }
 

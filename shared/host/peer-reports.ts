@@ -14,7 +14,7 @@ const REPORT_MS: Millis = 250
 /** In a large room, a tab reports being leaderless only after this delay. Otherwise every election would cause all-to-all traffic. */
 const LEADERLESS_DELAY_MS: Millis = 8_000
 
-type ReportingHost = HostContext & { readonly watching: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
+type ReportingHost = HostContext & { readonly trace: Pick<TracePublisher, 'isWatchedBy'>; resendHello(): void }
 
 interface SentReport {
   readonly whole: string
@@ -45,7 +45,7 @@ export class Reports {
   handleFrame(tab: TabId, bytes: Uint8Array): void {
     const read = decodeReport(bytes)
     if (read.ok && read.value.cluster === this.#host.cluster) this.#reports.set(tab, read.value.nodes)
-    else this.#host.traffic.count('report')
+    else this.#host.frames.count('report')
     this.#onReport()
   }
 
@@ -96,17 +96,17 @@ export class Reports {
 
   /** Sends a report to each tab for which something relevant has changed (V6). */
   #broadcast(): void {
-    const { cluster, hosted, routes, traffic, watching } = this.#host
+    const { cluster, hosted, routes, frames, trace } = this.#host
     if (cluster === null || hosted.length === 0) return
     const isSummaryEnough = this.#isLarge && this.reportsLeader
     const nodes = hosted.map(reportOf)
     const current = { whole: JSON.stringify(nodes), gist: nodes.map(summaryOf).join() }
     const report = encodeReport({ cluster, nodes })
     for (const { tab } of routes.peers) {
-      const needed = isSummaryEnough && !watching.isWatchedBy(tab) ? 'gist' : 'whole'
+      const needed = isSummaryEnough && !trace.isWatchedBy(tab) ? 'gist' : 'whole'
       if (this.#sent.get(tab)?.[needed] === current[needed]) continue
       this.#sent.set(tab, current)
-      traffic.send(tab, report)
+      frames.send(tab, report)
     }
   }
 

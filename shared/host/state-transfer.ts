@@ -109,13 +109,13 @@ export class StateFetcher {
   }
 
   #requestChunk({ from, isForDisplay, of }: Transfer, offset: number): void {
-    const { cluster, traffic } = this.#host
-    if (cluster !== null) traffic.send(from, encodeBorrow({ cluster, index: of?.index ?? 0, offset, isForDisplay }))
+    const { cluster, frames } = this.#host
+    if (cluster !== null) frames.send(from, encodeBorrow({ cluster, index: of?.index ?? 0, offset, isForDisplay }))
   }
 
   #handleChunk(tab: TabId, lend: Lend): void {
     const transfer = this.#transfer
-    if (transfer === null || transfer.from !== tab) return this.#host.traffic.count('lent: not asked for')
+    if (transfer === null || transfer.from !== tab) return this.#host.frames.count('lent: not asked for')
     if (lend.offset === 0) [transfer.of, transfer.pieces, transfer.length] = [lend, [], 0]
     const { of } = transfer
     const isNext =
@@ -143,8 +143,8 @@ export class StateFetcher {
   }
 
   #refuse(tab: TabId, why: string): void {
-    const { traffic, options } = this.#host
-    traffic.count(`lent: ${why}`)
+    const { frames, options } = this.#host
+    frames.count(`lent: ${why}`)
     if (this.#transfer?.from !== tab) return
     this.#transfer = null
     this.#backoffUntil.set(tab, options.clock.now() + BACKOFF)
@@ -177,26 +177,26 @@ export class StateSender {
 
   /** Handles a borrow frame, which requests one chunk. */
   handleFrame(tab: TabId, frame: Uint8Array): void {
-    const { cluster, traffic } = this.#host
+    const { cluster, frames } = this.#host
     const read = decodeBorrow(frame)
-    if (!read.ok) traffic.count(`lent: ${read.error.type}`)
-    else if (read.value.cluster !== cluster) traffic.count('lent: another cluster')
+    if (!read.ok) frames.count(`lent: ${read.error.type}`)
+    else if (read.value.cluster !== cluster) frames.count('lent: another cluster')
     else this.#lend(tab, read.value)
   }
 
   #lend(tab: TabId, { cluster, index, offset, isForDisplay }: Borrow): void {
-    const { main, traffic, options, routes } = this.#host
+    const { main, frames, options, routes } = this.#host
     // If there is a leader, the leader admits or refuses the tab (C13).
-    if (this.#isTooOld(tab)) return hasKnownLeader(main) ? traffic.count('lent: too old') : options.transport.refuse(tab, 'protocol')
-    if (!this.#mayServe(tab)) return traffic.count('lent: too fast')
+    if (this.#isTooOld(tab)) return hasKnownLeader(main) ? frames.count('lent: too old') : options.transport.refuse(tab, 'protocol')
+    if (!this.#mayServe(tab)) return frames.count('lent: too fast')
     const state = main === null ? null : this.#stateFor(main, index)
-    if (main === null || state === null) return traffic.count('lent: nothing to lend')
+    if (main === null || state === null) return frames.count('lent: nothing to lend')
     // If the requested state is no longer cached, send the newest one from its beginning.
     const from = state.index === index && offset < state.bytes.length ? offset : 0
     const bytes = state.bytes.subarray(from, from + LIMITS.chunkBytes)
     const voters = configurationOf(main).voters.map(({ node }) => ({ node, person: routes.personOf(node) }))
     const covered = isForDisplay ? null : state.covered
-    return traffic.send(
+    return frames.send(
       tab,
       encodeLend({ cluster, index: state.index, size: state.bytes.length, hash: state.hash, offset: from, bytes, voters, covered }),
     )

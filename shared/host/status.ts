@@ -75,7 +75,7 @@ export interface Status {
 }
 
 export function statusOf(host: Host): Status {
-  const { main, hosted, routes, signaling, traffic, elections } = host
+  const { main, hosted, routes, signaling, frames, elections } = host
   const { tab, replica, proposals } = host.options
   const peers = routes.peers.map(({ tab: peer, hello }) => ({ tab: peer, nodes: hello.hosted.map(({ node }) => node) }))
   const inForce = main === null ? null : configurationOf(main)
@@ -99,8 +99,8 @@ export function statusOf(host: Host): Status {
     majority: inForce !== null && isQuorum(inForce, (voter) => hosted.some(({ id }) => id === voter) || routes.tabOf(voter) !== null),
     signaling,
     pending: proposals.count,
-    bytes: traffic.bytes,
-    entriesPerMessage: traffic.entriesPerMessage,
+    bytes: frames.bytes,
+    entriesPerMessage: frames.entriesPerMessage,
     elections: elections.count,
     electionMs: elections.lastMs,
   }

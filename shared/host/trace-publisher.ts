@@ -17,7 +17,7 @@ const WATCHERS_MAX = 16
 /** Buffer limit: more events than one flush could send. */
 const BUFFER_MAX = 1_000
 
-type WatchedHost = HostContext & { readonly resting: Pick<IdleTracker, 'ticks'>; readonly reports: { schedule(): void } }
+type WatchedHost = HostContext & { readonly idle: Pick<IdleTracker, 'ticks'>; readonly reports: { schedule(): void } }
 
 type Panel = (tab: TabId, seen: SeenEvents) => void
 type EventBatch = Omit<SeenEvents, 'cluster'>
@@ -53,7 +53,7 @@ export class TracePublisher {
     try {
       this.#record(transition)
     } catch {
-      this.#host.traffic.count('not seen')
+      this.#host.frames.count('not seen')
     }
   }
 
@@ -83,7 +83,7 @@ export class TracePublisher {
 
   receive(tab: TabId, kind: 'watch' | 'seen', bytes: Uint8Array): void {
     const read = kind === 'watch' ? decodeWatch(bytes) : decodeSeen(bytes)
-    if (!read.ok || read.value.cluster !== this.#host.cluster) return this.#host.traffic.count(kind)
+    if (!read.ok || read.value.cluster !== this.#host.cluster) return this.#host.frames.count(kind)
     if ('looking' in read.value) this.#subscribe(tab, read.value.looking)
     else this.#ownPanel?.(tab, read.value)
   }
@@ -122,7 +122,7 @@ export class TracePublisher {
   }
 
   #startFlushing(): void {
-    this.#endTicks ??= this.#host.resting.ticks.every(FLUSH_INTERVAL, () => {
+    this.#endTicks ??= this.#host.idle.ticks.every(FLUSH_INTERVAL, () => {
       for (const [tab, watcher] of this.#watchers) if (watcher.flushes++ > FLUSHES_MAX) this.#watchers.delete(tab)
       this.#flush()
       if (this.#watchers.size > 0 || this.#ownPanel !== null) return
@@ -132,21 +132,21 @@ export class TracePublisher {
   }
 
   #flush(): void {
-    const { cluster, options, traffic } = this.#host
+    const { cluster, options, frames } = this.#host
     if (cluster === null || (this.#watchers.size === 0 && this.#ownPanel === null)) return
     let seen = this.#take(options.clock.now())
-    let frames = this.#watchers.size === 0 ? [] : this.#frames(seen)
-    if (frames.length > 1) {
+    let encoded = this.#watchers.size === 0 ? [] : this.#frames(seen)
+    if (encoded.length > 1) {
       seen = { ...seen, of: 'merged', events: this.#fullState() }
-      frames = this.#frames(seen)
+      encoded = this.#frames(seen)
     }
     this.#ownPanel?.(options.tab, { cluster, ...seen })
     for (const [tab, watcher] of this.#watchers) {
-      for (const frame of frames) traffic.send(tab, frame)
+      for (const frame of encoded) frames.send(tab, frame)
       const [next, ...later] = watcher.past
-      if (next === undefined || next.length + lengthOf(frames) > LIMITS.frameBytes) continue
+      if (next === undefined || next.length + lengthOf(encoded) > LIMITS.frameBytes) continue
       watcher.past = later
-      traffic.send(tab, next)
+      frames.send(tab, next)
     }
   }
 

@@ -108,7 +108,7 @@ export class HeadlessMember<L extends HeadlessClient> {
 /** True while the connected tabs would be unable to continue if this member left. */
 export function isNeeded({ main, hosted, routes, options }: Host): boolean {
   if (main === null || routes.peers.length === 0) return false
-  if (options.replica.completing !== undefined) return isNeededInRoom(main)
+  if (options.replica.leaderExecution !== undefined) return isNeededInRoom(main)
   return routes.peers.some(({ hello }) => hello.votes && !isLeavingServer(hello)) && hosted.some(hasVote)
 }
 

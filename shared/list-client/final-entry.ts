@@ -33,7 +33,7 @@ export class FinalEntry {
   propose(host: Host, successor: string): void {
     const { clock, randomId } = this.#options
     const { proposals, replica, person } = host.options
-    host.resting.use()
+    host.idle.recordActivity()
     if (!this.#isCaughtUp(host) || this.#displacesOlderLeader(host, successor)) return
     if (proposals.pending().some(({ session }) => session === this.#session)) return
     this.#session = sessionName(replica.time, ownerFor(person.id, randomId()))

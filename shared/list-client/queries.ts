@@ -171,8 +171,8 @@ export function isElecting({ host }: Hosting): boolean {
 }
 
 /** True if the cluster is idle because the list is not in use. */
-export function isResting({ host }: Hosting): boolean {
-  return host.resting.isIdle
+export function isIdle({ host }: Hosting): boolean {
+  return host.idle.isIdle
 }
 
 /** True if the log has commands that only a newer build knows. During a cluster switch, this refers to the target cluster. */

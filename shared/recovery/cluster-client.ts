@@ -126,7 +126,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   /** True during a cluster switch, when `host` does not correspond to the displayed replica yet. */
-  get isMoving(): boolean {
+  get isSwitching(): boolean {
     return this.#switch.left !== null
   }
 
@@ -136,7 +136,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
 
   /** False while this browser may have commands from another cluster that are not merged yet. */
   get isReconciled(): boolean {
-    return !this.isMoving && this.#reconciler.isReconciled
+    return !this.isSwitching && this.#reconciler.isReconciled
   }
 
   get host(): Host {
@@ -249,7 +249,7 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   #tick(): void {
     const { clock } = this.#options
     if (this.#hasLeft) return
-    this.#cancelTick = clock.wake(clock.now() + (this.host.resting.isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
+    this.#cancelTick = clock.wake(clock.now() + (this.host.idle.isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
     if (this.#isBusy || this.phase.at === 'stopped' || this.#options.replication.levels.max < UNION_LEVEL) return
     this.#chooseCluster(clock.now())
     void this.#reconciler.tick()

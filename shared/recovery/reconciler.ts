@@ -118,7 +118,7 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   async tick(): Promise<void> {
     const { host, replica } = this.#supervisor
     const { clock } = this.#options
-    const isNeeded = this.#waiting.length > 0 || !host.resting.isIdle
+    const isNeeded = this.#waiting.length > 0 || !host.idle.isIdle
     const hasWork = [...this.#copies.values()].some((copy) => copy.merged === null || !this.#isAhead(copy))
     const isDue = hasWork || (isNeeded && clock.now() - this.#scannedAt >= SCAN_INTERVAL_MS)
     if (this.#isScanning || !hasKnownLeader(host.main) || replica.stop !== null || !isDue) return

@@ -15,7 +15,7 @@ const DROPPED: RoomAnswer = [1, 'This command was lost when two sides of the roo
 
 export interface AnswerSource {
   readonly currentReplica: RoomReplica
-  readonly isMoving: boolean
+  readonly isSwitching: boolean
   enqueue(bytes: Uint8Array): Submitted<RoomAnswer> | null
 }
 
@@ -68,9 +68,9 @@ export class AnswerTracker {
 
   /** Call after the client has changed. During a cluster switch, reports wait until the new cluster's state is shown. */
   check(): void {
-    const { currentReplica, isMoving } = this.#options.client
+    const { currentReplica, isSwitching } = this.#options.client
     this.#readHistory(currentReplica)
-    if (isMoving) return
+    if (isSwitching) return
     for (const [tracked, answer] of this.#latest) {
       this.#latest.delete(tracked)
       const [before, after] = [readAnswer(tracked.answer), readAnswer(answer)]

@@ -10,7 +10,7 @@ export function applyAlone(replica: RoomReplica, command: Command, time = replic
     replica.apply(entry)
     return entry
   }
-  const completion = replica.completing.complete(replica.completing.applied(), command.bytes)
+  const completion = replica.leaderExecution.complete(replica.leaderExecution.applied(), command.bytes)
   if (typeof completion === 'number') return [append({ type: 'level', level: completion }), ...applyAlone(replica, command, time)]
   const { bytes, parts = [] } = completion
   const commands = [...parts.map((part) => ({ header: PART_HEADER, bytes: part })), { ...command, bytes }]

@@ -21,7 +21,7 @@ export class ClockSync {
   }
 
   /** Asks the leader if it is new or the last reply is old. No timer calls this, so an idle room sends nothing. */
-  update({ main, routes, traffic, options }: HostContext): void {
+  update({ main, routes, frames, options }: HostContext): void {
     const leader = main && leaderOf(main)
     const tab = leader === null ? null : routes.tabOf(leader)
     const now = options.clock.now()
@@ -29,15 +29,15 @@ export class ClockSync {
     this.#asked = tab
     this.#askedAt = now
     this.#hasReply = false
-    if (tab !== null) traffic.send(tab, encodeClock({ request: ++this.#request, time: null }))
+    if (tab !== null) frames.send(tab, encodeClock({ request: ++this.#request, time: null }))
   }
 
   /** `roomTime` is this member's current time, for a reply. */
-  handleFrame({ traffic, options }: HostContext, tab: TabId, bytes: Uint8Array, roomTime: Millis): void {
+  handleFrame({ frames, options }: HostContext, tab: TabId, bytes: Uint8Array, roomTime: Millis): void {
     const read = decodeClock(bytes)
-    if (!read.ok) return traffic.count('clock')
+    if (!read.ok) return frames.count('clock')
     const { request, time } = read.value
-    if (time === null) return traffic.send(tab, encodeClock({ request, time: Math.round(roomTime) }))
+    if (time === null) return frames.send(tab, encodeClock({ request, time: Math.round(roomTime) }))
     const roundTrip = options.clock.now() - this.#askedAt
     if (tab !== this.#asked || request !== this.#request) return
     this.#hasReply = roundTrip < REPLY_WITHIN

@@ -39,7 +39,7 @@ export function replicationOf(version: number, { sessions, ...others }: Omit<Rep
 }
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
-  override readonly completing: LeaderExecution<RoomPosition>
+  override readonly leaderExecution: LeaderExecution<RoomPosition>
   readonly #machine: PatchMachine
   readonly #rules: Rules
   readonly #runner: CommandRunner
@@ -51,7 +51,7 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
     this.#machine = machine
     this.#rules = rules
     this.#runner = new CommandRunner(rules)
-    this.completing = {
+    this.leaderExecution = {
       applied: () => machine.position,
       follow: (position, bytes) => machine.after(position, bytes),
       complete: ({ value }, bytes) => this.#complete(value, bytes),

@@ -13,7 +13,7 @@ import { taskSession } from './task-session.ts'
 export interface SchedulerClient {
   readonly host: Host
   readonly replica: RoomReplica
-  readonly isMoving: boolean
+  readonly isSwitching: boolean
 }
 
 /** The pause after a command that was lost or changed nothing, so that a task which cannot be recorded does not keep the room busy. */
@@ -75,7 +75,7 @@ export class Scheduler {
   }
 
   #timeOf({ replica }: SchedulerClient): Millis {
-    return this.#clock.now(replica.completing.applied().value[1])
+    return this.#clock.now(replica.leaderExecution.applied().value[1])
   }
 
   #update(): void {
@@ -86,8 +86,8 @@ export class Scheduler {
     const { clock } = host.options
     this.#cancelWake?.()
     const roomTime = this.now(client)
-    if (client.isMoving || replica.lastApplied === 0 || replica.stop !== null || replica.isOutdated) return
-    const [now, value] = [clock.now(), replica.completing.applied().value]
+    if (client.isSwitching || replica.lastApplied === 0 || replica.stop !== null || replica.isOutdated) return
+    const [now, value] = [clock.now(), replica.leaderExecution.applied().value]
     const dueAt = nextTask(rules, value[0], handledIn(value))?.at ?? Infinity
     const term = host.hosted.find(({ role }) => role.name === 'leader')?.currentTerm
     if (term === undefined) return

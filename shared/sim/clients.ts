@@ -56,7 +56,7 @@ export class Clients {
       this.history.recordCall(commandId(session, seq), command)
       this.#oracle.submitted(session, seq, bytes)
       // Half of the edits follow user activity, which wakes an idle cluster. The rest arrive unannounced, like a script's.
-      if (seq % 2 === 0) client.host.resting.use()
+      if (seq % 2 === 0) client.host.idle.recordActivity()
       if (this.#simulation.isTracing) this.#simulation.trace(page.name, `asks for ${session}.${seq}`)
       void client.submit(bytes).then((result) => {
         if (!page.isAlive) return

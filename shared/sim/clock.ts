@@ -1,7 +1,7 @@
 /** The simulated `Clock` of one page, with its own origin, rate and rounding. Timers fire late while the page is throttled. */
 import type { Clock, Millis } from '../host/ports.ts'
 import type { Prng } from './prng.ts'
-import type { Station } from './transport.ts'
+import type { Endpoint } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 /** Virtual time begins in November 2023. */
@@ -16,7 +16,7 @@ export interface SimClockOptions {
 
 export class SimClock implements Clock {
   readonly #simulation: Simulation
-  readonly #page: Station
+  readonly #page: Endpoint
   readonly #options: SimClockOptions
   readonly #prng: Prng
   readonly #createdAt: Millis
@@ -25,7 +25,7 @@ export class SimClock implements Clock {
   /** Timers fire only at multiples of this. 0 disables throttling. */
   #throttle: Millis = 0
 
-  constructor(simulation: Simulation, page: Station, options: SimClockOptions, prng: Prng) {
+  constructor(simulation: Simulation, page: Endpoint, options: SimClockOptions, prng: Prng) {
     this.#simulation = simulation
     this.#page = page
     this.#options = options

@@ -15,7 +15,7 @@ import { FIRST_NAME } from './client-history.ts'
 import { SimMachine } from './machine.ts'
 import { Network, type OnSent } from './network.ts'
 import { Oracle } from './oracle.ts'
-import { messagesInFrame, type Station, type SimulationNetwork } from './transport.ts'
+import { messagesInFrame, type Endpoint, type SimulationNetwork } from './transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from './page.ts'
 import type { NetworkProfile, Profile } from './parameters.ts'
 import { Readers } from './readers.ts'
@@ -184,7 +184,7 @@ export class Cluster implements PageOwner {
     })
   }
 
-  #sent(from: Station, to: Station, bytes: Uint8Array): void {
+  #sent(from: Endpoint, to: Endpoint, bytes: Uint8Array): void {
     const { mark } = this.machines[from.machine]!.storage
     for (const message of messagesInFrame(from, to, bytes)) {
       this.invariants.sent(message, mark)

@@ -1,17 +1,17 @@
 /** Simulated Web Locks of one machine, and which page hosts which node. A dead page's locks are released after a short delay. */
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { HeldLock, Locks } from '../supervisor/ports.ts'
-import type { Station } from './transport.ts'
+import type { Endpoint } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 const ANSWER_MS: Millis = 200
 
 interface Holding {
-  readonly page: Station
+  readonly page: Endpoint
 }
 
 interface LockRequest {
-  readonly page: Station
+  readonly page: Endpoint
   readonly grant: () => void
   isOff: boolean
 }
@@ -21,8 +21,8 @@ export class LockTable {
   readonly #simulation: Simulation
   readonly #held = new Map<string, Holding>()
   readonly #waiting = new Map<string, LockRequest[]>()
-  readonly #watching = new Map<string, (() => void)[]>()
-  readonly #hosts = new Map<Station, ReadonlySet<NodeId>>()
+  readonly #watchers = new Map<string, (() => void)[]>()
+  readonly #hosts = new Map<Endpoint, ReadonlySet<NodeId>>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
@@ -36,7 +36,7 @@ export class LockTable {
     return !this.#held.has(name)
   }
 
-  take(name: string, page: Station): Holding {
+  take(name: string, page: Endpoint): Holding {
     const holding = { page }
     this.#held.set(name, holding)
     return holding
@@ -48,15 +48,15 @@ export class LockTable {
 
   /** Calls back once, when the lock is released. Does not take it. */
   watch(name: string, check: () => void): void {
-    this.#watching.set(name, [...(this.#watching.get(name) ?? []), check])
+    this.#watchers.set(name, [...(this.#watchers.get(name) ?? []), check])
   }
 
   free(name: string, holding: Holding): void {
     if (this.#held.get(name) !== holding) return
     this.#held.delete(name)
-    const watching = this.#watching.get(name) ?? []
-    this.#watching.delete(name)
-    for (const check of watching) check()
+    const watchers = this.#watchers.get(name) ?? []
+    this.#watchers.delete(name)
+    for (const check of watchers) check()
     const queue = (this.#waiting.get(name) ?? []).filter(({ isOff, page }) => !isOff && page.isAlive)
     const next = queue.shift()
     if (queue.length === 0) this.#waiting.delete(name)
@@ -65,14 +65,14 @@ export class LockTable {
   }
 
   /** Releases a dead page's locks after `delay`, the time that the browser takes to notice. */
-  freeAll(page: Station, delay: Millis): void {
+  freeAll(page: Endpoint, delay: Millis): void {
     this.#hosts.delete(page)
     this.#simulation.after(delay, () => {
       for (const [name, holding] of this.#held) if (holding.page === page) this.free(name, holding)
     })
   }
 
-  answerFor(page: Station, nodes: readonly NodeId[]): void {
+  answerFor(page: Endpoint, nodes: readonly NodeId[]): void {
     this.#hosts.set(page, new Set(nodes))
   }
 
@@ -84,10 +84,10 @@ export class LockTable {
 
 export class SimLocks implements Locks {
   readonly #table: LockTable
-  readonly #page: Station
+  readonly #page: Endpoint
   readonly #simulation: Simulation
 
-  constructor(table: LockTable, page: Station, simulation: Simulation) {
+  constructor(table: LockTable, page: Endpoint, simulation: Simulation) {
     this.#table = table
     this.#page = page
     this.#simulation = simulation

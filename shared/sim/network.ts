@@ -16,7 +16,7 @@ import {
   type Barrier,
   type Lane,
   type Medium,
-  type Station,
+  type Endpoint,
   type SimulationNetwork,
 } from './transport.ts'
 import { decodeHello } from '../wire/hello.ts'
@@ -25,7 +25,7 @@ import type { Simulation } from './simulation.ts'
 const PING: Millis = 250
 
 /** Called with every frame that leaves a page. */
-export type OnSent = (from: Station, to: Station, message: Uint8Array) => void
+export type OnSent = (from: Endpoint, to: Endpoint, message: Uint8Array) => void
 
 export class Network implements Medium, SimulationNetwork {
   readonly #simulation: Simulation
@@ -38,7 +38,7 @@ export class Network implements Medium, SimulationNetwork {
   /** While signaling is down, pages that have never been connected cannot connect. */
   readonly #signaling: Signaling
 
-  readonly transport = (station: Station): SimTransport => new SimTransport(station, this)
+  readonly transport = (endpoint: Endpoint): SimTransport => new SimTransport(endpoint, this)
 
   constructor(simulation: Simulation, profile: () => NetworkProfile, sent: OnSent) {
     this.#simulation = simulation
@@ -50,10 +50,10 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   join(transport: SimTransport): void {
-    const { station } = transport
+    const { endpoint } = transport
     for (const other of this.#transports) {
       if (other.isGone) continue
-      const isLocal = other.station.machine === station.machine
+      const isLocal = other.endpoint.machine === endpoint.machine
       const { delayMin = 0.5, delayMax } = this.#profile()
       const delay = isLocal ? this.#prng.between(0.1, 1) : this.#prng.between(delayMin, delayMax)
       this.#addLane(laneBetween(other, transport, delay))
@@ -106,7 +106,7 @@ export class Network implements Medium, SimulationNetwork {
       this.#greet(lane)
     }
     this.#simulation.activity++
-    this.#sent(from.station, lane.to.station, message)
+    this.#sent(from.endpoint, lane.to.endpoint, message)
     const { loss, reorder, duplicate } = this.#profile()
     if (this.#prng.chance(loss)) return
     const arrive = (): void => this.#arrive(lane, message)
@@ -125,7 +125,7 @@ export class Network implements Medium, SimulationNetwork {
     for (const [tab, lane] of from.outgoing) {
       if (this.#prng.chance(this.#profile().farewellLoss) || !leaving.has(tab)) continue
       const message = frames.get(tab)
-      if (message !== undefined) this.#sent(from.station, lane.to.station, message)
+      if (message !== undefined) this.#sent(from.endpoint, lane.to.endpoint, message)
       this.#transmit(lane, () => {
         if (message !== undefined) this.#arrive(lane, message)
         this.#down(lane)
@@ -141,7 +141,7 @@ export class Network implements Medium, SimulationNetwork {
     const order = new Set([...frames.keys(), ...from.outgoing.keys()])
     if (!this.#farewellPrng.chance(this.#profile().farewellCut)) return order
     const count = this.#farewellPrng.below(order.size)
-    this.#simulation.trace(from.station.name, `is cut off after ${count} of ${order.size} farewells`)
+    this.#simulation.trace(from.endpoint.name, `is cut off after ${count} of ${order.size} farewells`)
     return new Set([...order].slice(0, count))
   }
 
@@ -150,11 +150,11 @@ export class Network implements Medium, SimulationNetwork {
     const lane = from.outgoing.get(tab)
     if (lane === undefined) return
     const back = from.incoming.get(tab)!
-    if (this.#simulation.isTracing) this.#simulation.trace(from.station.name, `refuses ${lane.to.station.name}: ${reason}`)
+    if (this.#simulation.isTracing) this.#simulation.trace(from.endpoint.name, `refuses ${lane.to.endpoint.name}: ${reason}`)
     this.#transmit(lane, () => {
-      lane.to.closed.add(from.station.tab)
+      lane.to.closed.add(from.endpoint.tab)
       this.#down(lane)
-      lane.to.notify((listener) => listener.refused(from.station.tab, reason))
+      lane.to.notify((listener) => listener.refused(from.endpoint.tab, reason))
     })
     from.closed.add(tab)
     const wasUp = back.isUp
@@ -163,8 +163,8 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   #addLane(lane: Lane): void {
-    lane.to.incoming.set(lane.from.station.tab, lane)
-    lane.from.outgoing.set(lane.to.station.tab, lane)
+    lane.to.incoming.set(lane.from.endpoint.tab, lane)
+    lane.from.outgoing.set(lane.to.endpoint.tab, lane)
   }
 
   #gone(transport: SimTransport): void {
@@ -182,7 +182,7 @@ export class Network implements Medium, SimulationNetwork {
       return
     }
     if (lane.isGreeted) return
-    if (!isReachable || !this.#isReachable(lane.from.incoming.get(lane.to.station.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
+    if (!isReachable || !this.#isReachable(lane.from.incoming.get(lane.to.endpoint.tab)!) || !(lane.hasMet || this.#signaling.isUp)) {
       if (lane.greeting !== null) lane.greeting = cancelEvent(lane.greeting)
       return
     }
@@ -210,7 +210,7 @@ export class Network implements Medium, SimulationNetwork {
       lane.isUp = lane.hasMet = true
       lane.sentHello ??= hello
       this.#describe(lane, 'meets', hello)
-      to.notify((listener) => listener.up(from.station.tab, hello))
+      to.notify((listener) => listener.up(from.endpoint.tab, hello))
       this.#updateLane(lane)
     })
     this.#retryHello(lane, lane.generation)
@@ -220,7 +220,7 @@ export class Network implements Medium, SimulationNetwork {
   #retryHello(lane: Lane, generation: number): void {
     this.#simulation.at(Math.max(lane.lastAt, this.#simulation.now) + PING, () => {
       if (lane.isUp || lane.generation !== generation || lane.to.isGone) return
-      if (lane.to.station.isFrozen) return this.#retryHello(lane, generation)
+      if (lane.to.endpoint.isFrozen) return this.#retryHello(lane, generation)
       resetLane(lane)
       this.#updateLane(lane)
     })
@@ -228,7 +228,7 @@ export class Network implements Medium, SimulationNetwork {
 
   /** Sends a changed HELLO. The transport guarantees its arrival while the link is up, so frame loss only delays it. */
   #sendHello(lane: Lane): void {
-    const { hello, station } = lane.from
+    const { hello, endpoint } = lane.from
     if (!this.#passes(lane)) return
     lane.sentHello = hello
     this.#transmit(
@@ -236,7 +236,7 @@ export class Network implements Medium, SimulationNetwork {
       () => {
         if (!lane.isUp) return
         this.#describe(lane, 'hears anew of', hello)
-        lane.to.notify((listener) => listener.hello(station.tab, hello))
+        lane.to.notify((listener) => listener.hello(endpoint.tab, hello))
       },
       () => {
         lane.sentHello = null
@@ -245,7 +245,7 @@ export class Network implements Medium, SimulationNetwork {
   }
 
   #handleSilence(lane: Lane): void {
-    lane.to.station.deliver(() => {
+    lane.to.endpoint.deliver(() => {
       if (!lane.isUp) return
       lane.silence = null
       // A page that was suspended first processes the frames that arrived meanwhile.
@@ -258,22 +258,22 @@ export class Network implements Medium, SimulationNetwork {
     const { from, to, isUp } = lane
     resetLane(lane)
     if (from.isGone) {
-      to.incoming.delete(from.station.tab)
-      to.outgoing.delete(from.station.tab)
+      to.incoming.delete(from.endpoint.tab)
+      to.outgoing.delete(from.endpoint.tab)
     }
-    if (isUp && this.#simulation.isTracing) this.#simulation.trace(to.station.name, `loses ${from.station.name}`)
-    if (isUp) to.notify((listener) => listener.down(from.station.tab))
+    if (isUp && this.#simulation.isTracing) this.#simulation.trace(to.endpoint.name, `loses ${from.endpoint.name}`)
+    if (isUp) to.notify((listener) => listener.down(from.endpoint.tab))
   }
 
   #describe({ from, to }: Lane, what: string, hello: Uint8Array): void {
     if (!this.#simulation.isTracing) return
     const read = decodeHello(hello)
     const hosted = read.ok ? read.value.hosted.map(({ node, incarnation, nonce }) => `${node} for the ${incarnation}. time (${nonce})`) : []
-    this.#simulation.trace(to.station.name, `${what} ${from.station.name} with ${hosted.join(', ') || 'nothing'}`)
+    this.#simulation.trace(to.endpoint.name, `${what} ${from.endpoint.name} with ${hosted.join(', ') || 'nothing'}`)
   }
 
   #arrive(lane: Lane, message: Uint8Array): void {
-    if (lane.isUp) lane.to.notify((listener) => listener.message(lane.from.station.tab, message))
+    if (lane.isUp) lane.to.notify((listener) => listener.message(lane.from.endpoint.tab, message))
   }
 
   /** Schedules a frame's arrival, after all earlier frames on the lane unless `overtakes` is set. */
@@ -283,12 +283,12 @@ export class Network implements Medium, SimulationNetwork {
     const { generation } = lane
     let at = this.#simulation.now + lane.delay * this.#prng.between(1, 1.5)
     if (this.#prng.chance(spike)) at += this.#prng.between(0, spikeMax)
-    at += this.#barriers.delay(lane.from.station, lane.to.station)
+    at += this.#barriers.delay(lane.from.endpoint, lane.to.endpoint)
     if (overtakes) at += this.#prng.between(0, reorderMax)
     else at = lane.lastAt = Math.max(lane.lastAt, at)
     this.#simulation.at(at, () => {
       if (!this.#passes(lane)) return lost()
-      lane.to.station.deliver(() => {
+      lane.to.endpoint.deliver(() => {
         if (lane.generation === generation) arrive()
       })
     })
@@ -298,13 +298,13 @@ export class Network implements Medium, SimulationNetwork {
     return (
       lane.from.answersPings &&
       this.#passes(lane) &&
-      !lane.to.closed.has(lane.from.station.tab) &&
-      !lane.from.closed.has(lane.to.station.tab)
+      !lane.to.closed.has(lane.from.endpoint.tab) &&
+      !lane.from.closed.has(lane.to.endpoint.tab)
     )
   }
 
   #passes({ from, to }: Lane): boolean {
-    return !from.cutOff.has(to.station.tab) && !to.cutOff.has(from.station.tab) && this.#barriers.passes(from.station, to.station)
+    return !from.cutOff.has(to.endpoint.tab) && !to.cutOff.has(from.endpoint.tab) && this.#barriers.passes(from.endpoint, to.endpoint)
   }
 }
 
@@ -332,13 +332,13 @@ export class Barriers {
     this.#clogs.clear()
   }
 
-  passes(from: Station, to: Station): boolean {
+  passes(from: Endpoint, to: Endpoint): boolean {
     for (const barrier of this.#all) if (barrier(from, to)) return false
     return true
   }
 
   /** The total delay that all clogs add between two pages. */
-  delay(from: Station, to: Station): Millis {
+  delay(from: Endpoint, to: Endpoint): Millis {
     let sum = 0
     for (const [clog, delay] of this.#clogs) if (clog(from, to)) sum += delay
     return sum

@@ -18,7 +18,7 @@ import type { ScheduledEvent } from './event-queue.ts'
 import type { Prng } from './prng.ts'
 import type { Profile } from './parameters.ts'
 import type { Storage } from './storage.ts'
-import { AnnouncedNodes, type Station, type SimulationNetwork } from './transport.ts'
+import { AnnouncedNodes, type Endpoint, type SimulationNetwork } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 import { NodeSupervisor } from '../supervisor/supervisor.ts'
 
@@ -86,7 +86,7 @@ export interface PageOwner {
   readonly transition: ((transition: Transition, page: SimPage, now: Millis) => void) | undefined
 }
 
-export class SimPage implements Station {
+export class SimPage implements Endpoint {
   readonly tab: TabId
   readonly name: string
   readonly machine: number

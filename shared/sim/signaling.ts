@@ -3,7 +3,7 @@ import type { Millis } from '../host/ports.ts'
 import { MarkerStore } from '../marker-store.ts'
 import { markerId, type MarkerPort, type MarkerWatcher } from '../wire/link-marker.ts'
 import type { Prng } from './prng.ts'
-import type { SimTransport, Station } from './transport.ts'
+import type { SimTransport, Endpoint } from './transport.ts'
 import type { Simulation } from './simulation.ts'
 
 const LATENCY_MS: readonly [Millis, Millis] = [1, 20]
@@ -37,10 +37,10 @@ export class Signaling {
   }
 
   /** Notifies the peers that a page's signaling connection ended. The page itself may still be running. */
-  left({ station: { tab } }: SimTransport): void {
+  left({ endpoint: { tab } }: SimTransport): void {
     if (!this.isUp || !this.#reportsDepartures()) return
     for (const other of this.#transports) {
-      if (other.station.tab === tab) continue
+      if (other.endpoint.tab === tab) continue
       this.#deliverLater(other, () => {
         if (other.incoming.get(tab)?.isUp === true) other.notify((listener) => listener.left(tab))
       })
@@ -53,12 +53,12 @@ export class Signaling {
   }
 
   #deliverLater(to: SimTransport, notify: () => void): void {
-    this.#simulation.after(this.#prng.between(...LATENCY_MS), () => to.station.deliver(notify))
+    this.#simulation.after(this.#prng.between(...LATENCY_MS), () => to.endpoint.deliver(notify))
   }
 }
 
 interface MarkerClient {
-  readonly station: Station
+  readonly endpoint: Endpoint
   watcher: MarkerWatcher | null
   /** Null while the page is disconnected. Messages of an earlier connection are lost. */
   connection: { unwatch(): void } | null
@@ -83,15 +83,15 @@ export class SimMarkerServer {
     return this.#store.get(markerId(secret)) !== undefined
   }
 
-  connect(station: Station): MarkerPort {
-    const client: MarkerClient = { station, watcher: null, connection: null }
+  connect(endpoint: Endpoint): MarkerPort {
+    const client: MarkerClient = { endpoint, watcher: null, connection: null }
     return {
       watchMarker: (watcher) => {
         client.watcher = watcher
         this.#clients.add(client)
         this.#update()
       },
-      publishMarkers: (markers) => this.#transmit(client, () => markers.forEach((one) => this.#store.add(one, String(station.machine)))),
+      publishMarkers: (markers) => this.#transmit(client, () => markers.forEach((one) => this.#store.add(one, String(endpoint.machine)))),
     }
   }
 
@@ -122,7 +122,7 @@ export class SimMarkerServer {
 
   #update(): void {
     for (const client of this.#clients) {
-      const { isAlive, machine } = client.station
+      const { isAlive, machine } = client.endpoint
       if (!isAlive) this.#clients.delete(client)
       if (isAlive && this.#isUp && ![...this.#isolations].some((one) => one.machine === machine)) this.#join(client)
       else {
@@ -133,19 +133,19 @@ export class SimMarkerServer {
   }
 
   #join(client: MarkerClient): void {
-    const { station, watcher } = client
+    const { endpoint, watcher } = client
     if (watcher === null || client.connection !== null) return
-    const send = (receive: () => void): void => this.#transmit(client, () => station.answer(receive))
+    const send = (receive: () => void): void => this.#transmit(client, () => endpoint.answer(receive))
     client.connection = { unwatch: this.#store.watch(watcher.id, (marker) => send(() => watcher.found(marker))) }
     const known = this.#store.get(watcher.id)
     // Without latency, because a real page has the answer to its join before it meets a peer.
-    this.#simulation.after(0, () => known !== undefined && station.answer(() => watcher.found(known)))
+    this.#simulation.after(0, () => known !== undefined && endpoint.answer(() => watcher.found(known)))
     send(() => watcher.connected())
   }
 
   #transmit(client: MarkerClient, arrive: () => void): void {
-    const { connection, station } = client
-    if (connection === null || !station.isAlive) return
+    const { connection, endpoint } = client
+    if (connection === null || !endpoint.isAlive) return
     this.#simulation.after(this.#prng.between(...LATENCY_MS), () => client.connection === connection && arrive())
   }
 }

@@ -9,7 +9,7 @@ import { decodeHello } from '../wire/hello.ts'
 import { accept } from '../wire/result.ts'
 
 /** A page as the network sees it. */
-export interface Station {
+export interface Endpoint {
   readonly tab: TabId
   readonly name: string
   readonly machine: number
@@ -22,8 +22,8 @@ export interface Station {
   answer(resolve: () => void): void
 }
 
-/** True if the barrier separates the two stations. */
-export type Barrier = (from: Station, to: Station) => boolean
+/** True if the barrier separates the two endpoints. */
+export type Barrier = (from: Endpoint, to: Endpoint) => boolean
 
 export interface Lane {
   readonly from: SimTransport
@@ -49,7 +49,7 @@ export interface Lane {
 /** A simulated network, as pages and the fault injector use it. */
 export interface SimulationNetwork {
   /** Creates the transport of a page that is opening. */
-  transport(station: Station, clock: Clock): Transport
+  transport(endpoint: Endpoint, clock: Clock): Transport
   /** Re-evaluates all links. Call it whenever reachability has changed. */
   updateLinks(): void
   block(barrier: Barrier): void
@@ -73,7 +73,7 @@ export interface Medium {
 }
 
 export class SimTransport implements Transport {
-  readonly station: Station
+  readonly endpoint: Endpoint
   /** Lanes to and from this page, by the tab at the other end. */
   readonly incoming = new Map<TabId, Lane>()
   readonly outgoing = new Map<TabId, Lane>()
@@ -81,29 +81,29 @@ export class SimTransport implements Transport {
   readonly closed = new Set<TabId>()
   cutOff: ReadonlySet<TabId> = new Set()
   /** Peers whose links are idle, and may therefore stay silent for longer. */
-  resting: ReadonlySet<TabId> = new Set()
+  idlePeers: ReadonlySet<TabId> = new Set()
   hello: Uint8Array = new Uint8Array(0)
   readonly #network: Medium
   #listener: TransportListener | null = null
   #isClosed = false
 
-  constructor(station: Station, network: Medium) {
-    this.station = station
+  constructor(endpoint: Endpoint, network: Medium) {
+    this.endpoint = endpoint
     this.#network = network
   }
 
   /** True if the page is running and answers pings. */
   get answersPings(): boolean {
-    return this.#listener !== null && !this.#isClosed && this.station.isAlive && !this.station.isFrozen
+    return this.#listener !== null && !this.#isClosed && this.endpoint.isAlive && !this.endpoint.isFrozen
   }
 
   get isGone(): boolean {
-    return this.#isClosed || !this.station.isAlive
+    return this.#isClosed || !this.endpoint.isAlive
   }
 
   setHello(hello: Uint8Array): void {
     this.hello = hello.slice()
-    this.station.announced.record(hello)
+    this.endpoint.announced.record(hello)
     if (this.#listener !== null) this.#network.helloChanged(this)
   }
 
@@ -127,7 +127,7 @@ export class SimTransport implements Transport {
   }
 
   cut(tabs: readonly TabId[]): void {
-    this.resting = new Set()
+    this.idlePeers = new Set()
     this.cutOff = new Set([...this.cutOff, ...tabs])
     this.#network.updateLinks()
   }
@@ -138,7 +138,7 @@ export class SimTransport implements Transport {
   }
 
   rest(tabs: readonly TabId[]): void {
-    this.resting = new Set(tabs)
+    this.idlePeers = new Set(tabs)
     this.#network.updateLinks()
   }
 
@@ -171,7 +171,7 @@ export function laneBetween(from: SimTransport, to: SimTransport, delay: Millis)
 
 /** The silence after which a link counts as down. It is longer while the link is idle. */
 export function lostAfter({ from, to }: Lane): Millis {
-  return to.resting.has(from.station.tab) ? 30_000 : 1_000
+  return to.idlePeers.has(from.endpoint.tab) ? 30_000 : 1_000
 }
 
 /** Takes a lane down. Frames in flight are lost. */
@@ -208,7 +208,7 @@ export class AnnouncedNodes {
 }
 
 /** The Raft messages in a frame. Empty for other kinds of frame. */
-export function messagesInFrame(from: Station, to: Station, bytes: Uint8Array): readonly Message[] {
+export function messagesInFrame(from: Endpoint, to: Endpoint, bytes: Uint8Array): readonly Message[] {
   const plain = isCompactFrame(bytes) ? expandFrame(bytes, from.announced.addressesTo(to.announced)) : accept(bytes)
   if (!plain.ok) throw new Error(`${from.name} sent a compact frame between nodes that no HELLO has named`)
   const frame = decodeFrame(plain.value)

@@ -164,7 +164,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   /** Submits a command. Returns null if it is too large for a log entry: its seq would never be applied, and would block all later ones. */
   enqueue(bytes: Uint8Array): Submitted<R> | null {
     if (bytes.length > LIMITS.entryBytes) return null
-    this.host.resting.use()
+    this.host.idle.recordActivity()
     const submitted = this.proposals.enqueue(bytes, this.#options.clock.wall())
     this.#proposeBatched()
     return submitted
@@ -214,7 +214,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     }
     if (this.#hasLeft) return
     this.#tick(0)
-    this.host.resting.ticks.every(TICK_MS, (late) => this.#tick(late))
+    this.host.idle.ticks.every(TICK_MS, (late) => this.#tick(late))
   }
 
   async #openStored(remembered: PendingRecords): Promise<void> {

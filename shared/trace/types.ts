@@ -165,6 +165,7 @@ export interface ClusterFrame {
 
 export interface Recording {
   readonly version: 1
+  /** The participants. Recording files store this name. */
   readonly crew: readonly Participant[]
   /** The frame before the first event. */
   readonly from: ClusterFrame

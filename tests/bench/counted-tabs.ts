@@ -51,14 +51,14 @@ vi.mock('../../client/network/lazy-mesh.ts', async (original): Promise<typeof La
 
 export class CountedSimulation {
   readonly clock = new MemoryClock()
-  readonly #air = new FakeNetwork(this.clock)
+  readonly #network = new FakeNetwork(this.clock)
 
   /** `roundTrip`: see `FakeNetwork.roundTrip`. */
   constructor(roundTrip: number | null = null) {
-    this.#air.roundTrip = roundTrip
+    this.#network.roundTrip = roundTrip
     // A constant, so that one more random draw in the code changes no other count.
     this.clock.random = () => 0.5
-    this.#air.topologyRules = { ...this.#air.topologyRules, supportsSparse: () => true }
+    this.#network.topologyRules = { ...this.#network.topologyRules, supportsSparse: () => true }
     stubBrowser(this.clock)
   }
 
@@ -78,11 +78,11 @@ export class CountedSimulation {
   }
 
   #place(): CountedTab {
-    return new CountedTab(this.clock, this.#air.place('abcdefghijklmnop'[this.#air.tabs.size]!))
+    return new CountedTab(this.clock, this.#network.place('abcdefghijklmnop'[this.#network.tabs.size]!))
   }
 
   async #load(tab: CountedTab): Promise<CountedTab> {
-    opening = tab.air
+    opening = tab.peer
     tab.load()
     await this.until(() => tab.page!.open !== null)
     return tab
@@ -107,16 +107,16 @@ export class CountedSimulation {
 
 export class CountedTab {
   readonly browser: Browser
-  readonly air: FakeNetworkTab
+  readonly peer: FakeNetworkTab
   page: Page | null = null
   /** Whether the page has drawn the list and accepts edits. */
   isEditable = false
   readonly #own = { saves: 0, saved: 0, notes: 0, turns: 0, views: 0, rows: 0 }
   #drawn: ReadonlySet<Item> = new Set()
 
-  constructor(clock: MemoryClock, air: FakeNetworkTab) {
-    this.air = air
-    const id = air.tab.repeat(32)
+  constructor(clock: MemoryClock, peer: FakeNetworkTab) {
+    this.peer = peer
+    const id = peer.tab.repeat(32)
     const storage = new MemoryStorage()
     Object.assign(storage, { machine: id, person: { id, name: '' } })
     const noted = <T extends object>(port: T): T => counted(port, /^(put|set|settle|drop|remove|forget)/, () => this.#own.notes++)
@@ -128,16 +128,16 @@ export class CountedTab {
       registry: noted(new MemoryRegistry(storage)),
       outbox: noted(new MemoryOutbox(storage)),
       locks: new MemoryMachine(clock).open(),
-      randomId: () => `${air.tab}${++ids}`.padStart(32, '0'),
+      randomId: () => `${peer.tab}${++ids}`.padStart(32, '0'),
       remembered: { get: () => remembered, set: (_, node) => void (remembered = node) },
       isPrivate: () => false,
       newerBuild: { isReady: () => false, ready: new Promise(() => {}) },
-      onlookers: new Set([({ type }) => void (type === 'stepped' && this.#own.turns++)]),
+      transitionListeners: new Set([({ type }) => void (type === 'stepped' && this.#own.turns++)]),
     }
   }
 
   get costs(): Costs {
-    const sum = (of: (end: FakeNetworkTab['ends'][number]) => number): number => this.air.ends.reduce((all, end) => all + of(end), 0)
+    const sum = (of: (end: FakeNetworkTab['ends'][number]) => number): number => this.peer.ends.reduce((all, end) => all + of(end), 0)
     return { frames: sum(({ sent }) => sent), bytes: sum(({ sentBytes }) => sentBytes), ...this.#own }
   }
 

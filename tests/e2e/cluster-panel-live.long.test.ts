@@ -101,15 +101,15 @@ test('a newly opened cluster panel shows all nodes and the right leader from its
  * Opens the panel in one tab, and waits until the others report to it. An edit is narrated as submitted only if its tab was reporting at
  * that moment, so each tab edits until that happens.
  */
-async function watchAll(scenario: Scenario, watching: Tab, tabs: readonly Tab[]): Promise<void> {
-  await watching.cluster.click()
-  for (const tab of tabs.filter((one) => one !== watching)) {
+async function watchAll(scenario: Scenario, observer: Tab, tabs: readonly Tab[]): Promise<void> {
+  await observer.cluster.click()
+  for (const tab of tabs.filter((one) => one !== observer)) {
     await scenario.until(`${tab.name} reports to the panel`, async () => {
       await tab.addAll([`By ${tab.name}`])
-      return (await sentences(watching)).some((text) => new RegExp(`receives .*edits?: .*By ${tab.name}`).test(text))
+      return (await sentences(observer)).some((text) => new RegExp(`receives .*edits?: .*By ${tab.name}`).test(text))
     })
   }
-  await panelOf(watching).getByText('Diagram', { exact: true }).click()
+  await panelOf(observer).getByText('Diagram', { exact: true }).click()
 }
 
 /** Whether these sentences tell a whole election for a term after `before`. Their order depends on the tabs' clocks. */
@@ -125,32 +125,32 @@ test("after the leader's tab closes, the cluster panel narrates the candidacy, t
   environment.play(async (scenario) => {
     const tabs = await scenario.cluster(['A', 'A', 'A'], 'Island weekend')
     const first = await scenario.leader(tabs)
-    let watching = tabs.find((tab) => tab !== first)!
-    await watchAll(scenario, watching, tabs)
+    let observer = tabs.find((tab) => tab !== first)!
+    await watchAll(scenario, observer, tabs)
     await scenario.settled(tabs)
     // A leader whose timers are late hands over (L11), perhaps to the tab that watches.
     const old = await scenario.leader(tabs)
-    if (old === watching) {
-      watching = first
-      await watchAll(scenario, watching, tabs)
+    if (old === observer) {
+      observer = first
+      await watchAll(scenario, observer, tabs)
     }
-    const later = tabs.find((tab) => tab !== old && tab !== watching)!
-    const shown = await recordPanelStates(watching)
+    const later = tabs.find((tab) => tab !== old && tab !== observer)!
+    const shown = await recordPanelStates(observer)
     const before = (await old.status())!.term
     await old.close()
-    await scenario.untilJoined([watching, later])
+    await scenario.untilJoined([observer, later])
     await later.cluster.click()
     await scenario.until('the panel shows the new leader', async () => {
-      const { term } = (await watching.status())!
-      return term > before && (await panelOf(watching).getByText(`Leader, term ${term}`).first().isVisible())
+      const { term } = (await observer.status())!
+      return term > before && (await panelOf(observer).getByText(`Leader, term ${term}`).first().isVisible())
     })
-    await panelOf(watching)
+    await panelOf(observer)
       .getByRole('button', { name: /, this tab, (?:Leader|Follower)/ })
       .waitFor()
-    expectAgreement(await shown(), (await watching.status())!.id!)
-    await expectFits(watching)
+    expectAgreement(await shown(), (await observer.status())!.id!)
+    await expectFits(observer)
     for (const [when, tab] of [
-      ['during it', watching],
+      ['during it', observer],
       ['afterwards', later],
     ] as const) {
       await scenario.until(`a panel opened ${when} tells the election`, async () => {

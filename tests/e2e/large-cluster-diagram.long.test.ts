@@ -18,10 +18,10 @@ const WINDOWS = [
 /** A recording of `count` nodes in which the fourth leads and the last `cutOff` are partitioned off. */
 function recordingOf(count: number, cutOff: number): Buffer {
   const ids = Array.from({ length: count }, (_, nth) => `n${nth}`)
-  const crew = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
+  const participants = ids.map((node, nth) => ({ node, person: `${nth % NAMES.length}`, name: NAMES[nth % NAMES.length]! }))
   const nodes = ids.map((id) => drawn(id, { role: id === 'n3' ? 'leader' : 'follower', leader: 'n3', voters: ids.slice(0, 5) }))
   const faults = cutOff === 0 ? [] : [{ do: 'cut', some: ids.slice(0, -cutOff), others: ids.slice(-cutOff) } as const]
-  return Buffer.from(writeRecording({ version: 1, crew, from: frameOf({ nodes, faults }), events: [] }))
+  return Buffer.from(writeRecording({ version: 1, crew: participants, from: frameOf({ nodes, faults }), events: [] }))
 }
 
 /** Counts the nodes and the overlapping or overflowing parts, and checks that the leader's name is visible. */

@@ -142,14 +142,14 @@ test('C16: drops commands of an expired session without a refusal', () => {
 
 describe('admission with leader execution', () => {
   /** A state machine whose state is a string, to which each command appends one letter. */
-  const completing = (applied: string): Admission =>
+  const leaderExecution = (applied: string): Admission =>
     new Admission({
       lastSeq: () => 0,
       isExpired: () => false,
       lastApplied: applied.length,
       time: Infinity,
       isValid: (bytes) => bytes[0] !== 0,
-      completing: {
+      leaderExecution: {
         applied: () => applied,
         follow: (state, bytes) => `${String(state)}${letters(bytes)}`,
         complete: (state, bytes) => ({
@@ -165,19 +165,19 @@ describe('admission with leader execution', () => {
 
   test('completes each command against the state after all earlier commands, applied or not', () => {
     const node = leader(1, [of('x', 1, 'a'), of('z', 1, 'b')])
-    const { inputs } = completing('a').admit(node, [proposal(of('y', 1, 'c'), of('y', 2, 'd'))])
+    const { inputs } = leaderExecution('a').admit(node, [proposal(of('y', 1, 'c'), of('y', 2, 'd'))])
     expect(entered(inputs)).toEqual(['ab+c', 'abc+d'])
   })
 
   test('discards the effect of a completed command that did not enter the log', () => {
-    const one = completing('')
+    const one = leaderExecution('')
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(1), [proposal(of('x', 1, 'a'))]).inputs)).toEqual(['+a'])
     expect(entered(one.admit(leader(2), [proposal(of('y', 1, 'b'))]).inputs)).toEqual(['+b'])
   })
 
   test('answers busy to an invalid command under leader execution, so that it waits for another leader', () => {
-    const { refusals } = completing('').admit(leader(1), [proposal(command('x', 1, Uint8Array.of(0)))])
+    const { refusals } = leaderExecution('').admit(leader(1), [proposal(command('x', 1, Uint8Array.of(0)))])
     expect(refusals.map(({ refusal }) => refusal.reason)).toEqual(['busy'])
   })
 })

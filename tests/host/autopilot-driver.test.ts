@@ -71,7 +71,7 @@ test('L12: a lagging leader attempts a transfer at most once in thirty seconds, 
 
 test('L11: a lagging leader transfers leadership only ten seconds after it admitted a member, unless a newer build should lead', () => {
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: id === 'A' }))
-  const advised = (later: number, completing?: object) => {
+  const advised = (later: number, leaderExecution?: object) => {
     const node = leader(NOW + later)
     if (node.role.name !== 'leader') throw new Error('A leads')
     const progress = new Map(node.role.progress).set('C', { ...node.role.progress.get('C')!, since: NOW })
@@ -80,7 +80,7 @@ test('L11: a lagging leader transfers leadership only ten seconds after it admit
     const configurations = [{ index: 0, configuration: { voters, learners: [] } }]
     const reports = tabs.map((tab, k) => ({ ...tab, main: voters[k]! }))
     const admitted = { ...node, configurations, role: { ...node.role, progress } }
-    return newDriver().advise(admitted, () => reports, { level: 1, completing }, NOW + later)?.type
+    return newDriver().advise(admitted, () => reports, { level: 1, leaderExecution }, NOW + later)?.type
   }
   expect([0, 9_900, 10_000].map((later) => advised(later))).toEqual([undefined, undefined, 'transfer'])
   expect(advised(0, {})).toBe('transfer')

@@ -99,5 +99,5 @@ test('V5: counts and drops caret frames with another cluster, an invalid item or
   receiveCaret(fixture, 't2', { item: '', at: 0 })
   receiveCaret(fixture, 't2', { item: 'x'.repeat(129), at: 0 })
   expect(remoteCarets(fixture)).toEqual([])
-  expect(fixture.host.traffic.counts['editing']).toBe(4)
+  expect(fixture.host.frames.counts['editing']).toBe(4)
 })

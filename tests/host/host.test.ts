@@ -24,7 +24,7 @@ describe('K3: host message routing', () => {
     fixture.connect('t3', CLUSTER, first('n3'))
     await fixture.receive('t3', requestVote('n2'))
     expect(fixture.term).toBe(1)
-    expect(fixture.host.traffic.counts).toMatchObject({ 'not its tab': 1 })
+    expect(fixture.host.frames.counts).toMatchObject({ 'not its tab': 1 })
   })
 
   test('refuses a tab of another cluster and drops its messages', async () => {
@@ -53,7 +53,7 @@ describe('K3: host message routing', () => {
     fixture.connect('t2', CLUSTER, first('n2'))
     await fixture.receive('t2', requestVote('n2'), OTHER)
     expect(fixture.term).toBe(1)
-    expect(fixture.host.traffic.counts).toMatchObject({ 'another cluster': 1 })
+    expect(fixture.host.frames.counts).toMatchObject({ 'another cluster': 1 })
   })
 })
 
@@ -77,7 +77,7 @@ describe('W4: compact frames between hosts', () => {
     fixture.connect('t2', CLUSTER, first('n2'), first('n3'))
     const messages = ['n2', 'n3'].map((to): Message => ({ type: 'TimeoutNow', from: 'n1', to, term: 1 }))
     const before = fixture.sent.length
-    fixture.host.traffic.post(CLUSTER, messages)
+    fixture.host.frames.post(CLUSTER, messages)
     expect(fixture.sent.slice(before)).toEqual([encodeFrame(CLUSTER, messages)])
   })
 
@@ -95,7 +95,7 @@ describe('W4: compact frames between hosts', () => {
     fixture.listener.message('t2', frame)
     await fixture.pass(0)
     expect(fixture.term).toBe(term)
-    expect(fixture.host.traffic.counts).toEqual(term === 9 ? {} : { 'frame bad-field': 1 })
+    expect(fixture.host.frames.counts).toEqual(term === 9 ? {} : { 'frame bad-field': 1 })
   })
 })
 

@@ -18,20 +18,20 @@ class Tab {
   readonly routes = new Routes()
   readonly did: string[] = []
   node: RaftNode
-  readonly resting: IdleTracker
+  readonly idle: IdleTracker
 
   constructor(node: string) {
     this.node = draw(node, ['A', 'B', 'C'])
     const hosted = (): readonly RaftNode[] => [this.node]
     const transport = { rest: (tabs: readonly string[]) => this.did.push(`rests with ${tabs.join()}`) }
-    this.resting = new IdleTracker(
+    this.idle = new IdleTracker(
       {
         get hosted() {
           return hosted()
         },
         routes: this.routes,
         options: { clock: this.clock, transport: transport as never, restAfter: AFTER },
-        resendHello: () => void this.did.push(`says ${this.resting.activity}`),
+        resendHello: () => void this.did.push(`says ${this.idle.activity}`),
       },
       () => this.did.push('rouses'),
     )
@@ -41,7 +41,7 @@ class Tab {
     const before = this.routes.peer(tab)?.hello
     const who = { tab, machine: tab, person: { id: tab, name: tab }, build: 'test', votes: true, cluster: null, hosted: [], late: false }
     this.routes.hello(tab, { protocol: LEVELS, levels: LEVELS, ...who, activity }, 0)
-    this.resting.handleHello(before, (this.routes.peer(tab) as PeerTab).hello)
+    this.idle.handleHello(before, (this.routes.peer(tab) as PeerTab).hello)
     return this
   }
 
@@ -49,7 +49,7 @@ class Tab {
   step(changes: Partial<RaftNode> = {}): boolean {
     const before = this.node
     this.node = { ...before, ...changes }
-    return this.resting.afterStep(before, this.node)
+    return this.idle.afterStep(before, this.node)
   }
 
   get done(): readonly string[] {
@@ -60,15 +60,15 @@ class Tab {
 test('K8: a tab reports idle after ten seconds without use, and active immediately on use', async () => {
   const tab = new Tab('B follower t1 |')
   await tab.clock.pass(AFTER - 1)
-  expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
+  expect([tab.idle.activity, ...tab.done]).toEqual(['active'])
   await tab.clock.pass(1)
-  expect([tab.resting.activity, ...tab.done]).toEqual(['idle', 'says idle'])
-  tab.resting.use()
+  expect([tab.idle.activity, ...tab.done]).toEqual(['idle', 'says idle'])
+  tab.idle.recordActivity()
   expect(tab.done).toEqual(['rouses', 'says active'])
   await tab.clock.pass(AFTER / 2)
-  tab.resting.use()
+  tab.idle.recordActivity()
   await tab.clock.pass(AFTER / 2)
-  expect([tab.resting.activity, ...tab.done]).toEqual(['active'])
+  expect([tab.idle.activity, ...tab.done]).toEqual(['active'])
 })
 
 test('K8: a leader enters idle mode after ten seconds with no user activity in any tab and no log or term change', async () => {
@@ -104,7 +104,7 @@ test('K8: a tab leaves idle mode when a peer becomes active or leaves idle mode'
 test('K8: an active tab wakes its node at once if an idle announcement crossed its activity', () => {
   const tab = new Tab('B follower t1 |')
   tab.step({ rests: true })
-  expect([tab.resting.activity, ...tab.done]).toEqual(['active', 'rouses'])
+  expect([tab.idle.activity, ...tab.done]).toEqual(['active', 'rouses'])
 })
 
 test('K8 E30: a node that has been leaderless for ten seconds returns to idle mode after waking, and wakes when a new tab connects', async () => {

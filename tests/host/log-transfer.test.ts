@@ -61,7 +61,7 @@ describe('I10: a newcomer', () => {
   ])('asks the next peer at once after %s, and then joins without a log', async (_, fields, counts) => {
     const newcomer = new Newcomer().start().meet('a').meet('b')
     await newcomer.receiveChunk('a', fields)
-    expect([newcomer.requests, newcomer.result, newcomer.host.traffic.counts]).toEqual([2, 'pending', counts])
+    expect([newcomer.requests, newcomer.result, newcomer.host.frames.counts]).toEqual([2, 'pending', counts])
     await newcomer.receiveChunk('b', DECLINED)
     expect(newcomer.result).toBe(null)
   })

@@ -68,7 +68,7 @@ class Borrower {
   }
 
   get counts() {
-    return this.fixture.host.traffic.counts
+    return this.fixture.host.frames.counts
   }
 }
 

@@ -63,7 +63,7 @@ test('a tab without a state does not answer a borrow frame', () => {
   const fixture = new HostFixture('n1')
   fixture.connect('t2', CLUSTER, first('n2'))
   expect(lentBy(fixture)).toEqual([])
-  expect(fixture.host.traffic.counts).toMatchObject({ 'lent: nothing to lend': 1 })
+  expect(fixture.host.frames.counts).toMatchObject({ 'lent: nothing to lend': 1 })
 })
 
 test('C13: refuses a requesting tab whose build is too old for the list, unless there is a leader to decide', async () => {

@@ -124,7 +124,7 @@ describe('ListClient after forcing a new cluster', () => {
     await fixture.until(() => guest.host.cluster === laptop.host.cluster && guest.status.leader !== null)
     await fixture.pass(3_000)
     fixture.laptop.net.get('b')!.heal()
-    await fixture.until(() => phone.conflicts.length > 0 && !guest.isMoving)
+    await fixture.until(() => phone.conflicts.length > 0 && !guest.isSwitching)
     expect(guest.conflicts).toEqual([])
   })
 

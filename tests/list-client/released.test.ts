@@ -60,7 +60,7 @@ test.each(BUILDS)(
     await machine.clock.pass(1_000)
     expect(await list.forceNewCluster()).toBe(true)
     await machine.clock.pass(5_000)
-    expect([list.status.role, list.replica.level, list.proposals.count, list.isMoving]).toEqual(['leader', level, 0, false])
+    expect([list.status.role, list.replica.level, list.proposals.count, list.isSwitching]).toEqual(['leader', level, 0, false])
     const { name, items } = list.replica.agreed.view()
     expect(name).toBe(agreed.name)
     const texts = items.map(({ text }) => text)

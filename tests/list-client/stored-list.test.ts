@@ -66,9 +66,9 @@ test.each([
   expect(await phone.forceNewCluster()).toBe(true)
   await fixture.submit(phone, add('salt'))
   fixture.laptop.net.get('a')!.heal()
-  const storedThere = ({ isMoving, host }: ListClient): boolean => isMoving && (host.main?.saves.durable.lastIndex ?? 0) >= least
+  const storedThere = ({ isSwitching, host }: ListClient): boolean => isSwitching && (host.main?.saves.durable.lastIndex ?? 0) >= least
   while (!storedThere(phone) && !storedThere(laptop)) await fixture.pass(1)
-  const [mover, machine] = phone.isMoving ? [phone, fixture.phone] : [laptop, fixture.laptop]
+  const [mover, machine] = phone.isSwitching ? [phone, fixture.phone] : [laptop, fixture.laptop]
   const shown = [...texts(mover)]
   expect(shown).toHaveLength(2)
   mover.leave()

@@ -5,8 +5,8 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 test('E26: the mesh reports `left` for a tab that drops off the signaling server only while its link is up', async () => {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  const [a, b] = [air.open('a'), air.open('b')]
+  const network = new FakeNetwork(clock)
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(100)
   b.leave()
   await clock.pass(10)
@@ -20,8 +20,8 @@ test('E26: the mesh reports `left` for a tab that drops off the signaling server
 
 test("N13: a keeper's link goes down as soon as the tab leaves the signaling server, and comes up when it rejoins", async () => {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  const [a, keeper] = [air.open('a'), air.open('00000000')]
+  const network = new FakeNetwork(clock)
+  const [a, keeper] = [network.open('a'), network.open('00000000')]
   await clock.pass(500)
   a.leave()
   await clock.pass(10)
@@ -33,8 +33,8 @@ test("N13: a keeper's link goes down as soon as the tab leaves the signaling ser
 
 test('N13: a refusal reaches a keeper at once, despite the limit of twenty signals per second', async () => {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  const [a, keeper] = [air.open('a'), air.open('00000000')]
+  const network = new FakeNetwork(clock)
+  const [a, keeper] = [network.open('a'), network.open('00000000')]
   await clock.pass(500)
   a.mesh.send('00000000', Uint8Array.of(1))
   a.mesh.refuse('00000000', 'copied')

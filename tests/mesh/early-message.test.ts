@@ -11,13 +11,13 @@ const HI = new TextEncoder().encode('hi')
 /** `b` has just joined the room of `a`. */
 async function joined() {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  air.roundTrip = ROUND_TRIP
-  const a = air.open('a')
+  const network = new FakeNetwork(clock)
+  network.roundTrip = ROUND_TRIP
+  const a = network.open('a')
   await clock.pass(1_000)
-  const b = air.open('b')
+  const b = network.open('b')
   await clock.pass(ROUND_TRIP)
-  return { clock, air, a, b }
+  return { clock, network, a, b }
 }
 
 test('N18: an early message arrives with the first signal, and the direct link later replaces the relayed one', async () => {
@@ -34,16 +34,16 @@ test('N18: an early message arrives with the first signal, and the direct link l
 })
 
 test('N18: an early message is sent again if the direct link comes up first', async () => {
-  const { clock, air, a, b } = await joined()
-  air.signalsOnly()
+  const { clock, network, a, b } = await joined()
+  network.signalsOnly()
   b.mesh.sendEarly(HI)
   await clock.pass(10_000)
   expect(a.eventLog).toEqual(['up b', 'b says aGk='])
 })
 
 test('N18: a reply of 1 MiB passes the server at once, and a further one at the normal rate', async () => {
-  const { clock, air, a, b } = await joined()
-  air.isBlocked = true
+  const { clock, network, a, b } = await joined()
+  network.isBlocked = true
   b.mesh.sendEarly(HI)
   await clock.pass(ROUND_TRIP)
   const large = Uint8Array.from({ length: 1024 * 1024 }, (_, at) => at % 251)
@@ -57,13 +57,13 @@ test('N18: a reply of 1 MiB passes the server at once, and a further one at the 
 
 test('N18: nothing is sent early in an empty room, or to the tabs of a large one', async () => {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  air.topologyRules = { others: 1, supportsSparse: () => true }
-  const a = air.open('a')
+  const network = new FakeNetwork(clock)
+  network.topologyRules = { others: 1, supportsSparse: () => true }
+  const a = network.open('a')
   await clock.pass(10)
   expect(a.mesh.sendEarly(HI)).toBe(null)
-  air.open('b')
-  const c = air.open('c')
+  network.open('b')
+  const c = network.open('c')
   await clock.pass(1)
   expect(c.mesh.sendEarly(HI)).toBe(null)
 })

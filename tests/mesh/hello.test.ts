@@ -5,8 +5,8 @@ import { MemoryClock } from '../support/memory-clock.ts'
 describe('HELLO updates', () => {
   test('a HELLO update dropped by a short cut is resent after healing, although the link never went down', async () => {
     const clock = new MemoryClock()
-    const air = new FakeNetwork(clock)
-    const [a, b] = [air.open('a'), air.open('b')]
+    const network = new FakeNetwork(clock)
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(100)
     a.mesh.cut(['b'])
     a.mesh.setHello(new TextEncoder().encode('new'))

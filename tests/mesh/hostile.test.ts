@@ -19,11 +19,11 @@ const ours: Secrecy = { signalKey, admits: (hello) => new TextDecoder().decode(h
 const FORGED_IDS = ['0000', 'zzzz'] as const
 
 let clock: MemoryClock
-let air: FakeNetwork
+let network: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new FakeNetwork(clock)
+  network = new FakeNetwork(clock)
 })
 
 const framesAt = (tab: FakeNetworkTab): readonly unknown[] =>
@@ -31,24 +31,24 @@ const framesAt = (tab: FakeNetworkTab): readonly unknown[] =>
 
 /** Sets up a man in the middle: two impostors with the ids of `a` and `b` each receive the other real tab's signals. */
 function manInTheMiddle(a: FakeNetworkTab, b: FakeNetworkTab): readonly FakeNetworkTab[] {
-  const [asA, asB] = [air.impersonate(a.tab), air.impersonate(b.tab)]
-  air.forwardSignal = (from, to, bytes) => {
+  const [asA, asB] = [network.impersonate(a.tab), network.impersonate(b.tab)]
+  network.forwardSignal = (from, to, bytes) => {
     if (from === a) asB.receive(a.tab, bytes)
     else if (from === b) asA.receive(b.tab, bytes)
-    else air.deliver(from.tab, to, bytes)
+    else network.deliver(from.tab, to, bytes)
   }
   return [asA, asB]
 }
 
 describe('N11: a signaling server that substitutes its own DTLS fingerprints', () => {
   test('a man-in-the-middle server connects to two older-build tabs and reads their HELLOs', async () => {
-    const spies = manInTheMiddle(air.open('a'), air.open('b'))
+    const spies = manInTheMiddle(network.open('a'), network.open('b'))
     await clock.pass(30_000)
     expect(spies.map(({ eventLog: told }) => told)).toEqual([['up b'], ['up a']])
   })
 
   test('a man-in-the-middle server receives no frames from tabs that know the secret, and its forged signals are counted', async () => {
-    const [a, b] = [air.open(A, ours), air.open(B, ours)]
+    const [a, b] = [network.open(A, ours), network.open(B, ours)]
     const spies = manInTheMiddle(a, b)
     await clock.pass(60_000)
     expect(spies.flatMap(framesAt)).toEqual([])
@@ -61,16 +61,16 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
 })
 
 test('replayed, delayed and reflected signals do not disturb a link or cause new attempts', async () => {
-  const [a, b] = [air.open(A, ours), air.open(B, ours)]
+  const [a, b] = [network.open(A, ours), network.open(B, ours)]
   const replays: (() => void)[] = []
-  air.forwardSignal = (from, to, bytes) => {
+  network.forwardSignal = (from, to, bytes) => {
     const spread = (): void => {
       for (const [sender, receiver] of [
         [from.tab, to],
         [to, from.tab],
         [from.tab, from.tab],
       ] as const)
-        air.deliver(sender, receiver, bytes)
+        network.deliver(sender, receiver, bytes)
     }
     replays.push(spread)
     spread()
@@ -85,16 +85,16 @@ test('replayed, delayed and reflected signals do not disturb a link or cause new
 
 describe('N12: a tab whose id does not prove the secret', () => {
   test.each(FORGED_IDS)('an unproven tab with id %s receives nothing but a request to reload', async (name) => {
-    const a = air.open(A, ours)
-    const stranger = air.open(name)
+    const a = network.open(A, ours)
+    const stranger = network.open(name)
     await clock.pass(60_000)
     expect(framesAt(stranger)).toEqual([{ ok: true, value: { type: 'refuse', reason: 'protocol' } }])
     expect([a.eventLog, stranger.eventLog]).toEqual([[], [`refused ${A}`]])
   })
 
   test.each(FORGED_IDS)('an unproven tab with id %s is linked once its HELLO shows that it hosts a member of the list', async (name) => {
-    const a = air.open(A, ours)
-    const older = air.open(name)
+    const a = network.open(A, ours)
+    const older = network.open(name)
     await clock.pass(1_000)
     expect(framesAt(older)).toEqual([])
     older.mesh.setHello(new TextEncoder().encode(MEMBER))
@@ -103,8 +103,8 @@ describe('N12: a tab whose id does not prove the secret', () => {
   })
 
   test('a refusal from an unproven tab is ignored', async () => {
-    const a = air.open(A, ours)
-    const stranger = air.open('zzzz')
+    const a = network.open(A, ours)
+    const stranger = network.open('zzzz')
     await clock.pass(1_000)
     stranger.mesh.refuse(A, 'copied')
     await clock.pass(60_000)
@@ -112,9 +112,9 @@ describe('N12: a tab whose id does not prove the secret', () => {
   })
 
   test('a plaintext signal sent under a proven tab id is refused', async () => {
-    const a = air.open(A, ours)
-    air.open(B, ours)
-    air.forwardSignal = () => {}
+    const a = network.open(A, ours)
+    network.open(B, ours)
+    network.forwardSignal = () => {}
     await clock.pass(1_000)
     a.receive(B, encodeSignal({ type: 'want' }))
     expect(a.mesh.counts).toMatchObject({ 'refused:seal': 1 })
@@ -122,22 +122,22 @@ describe('N12: a tab whose id does not prove the secret', () => {
 })
 
 test('tabs stay unconnected while the server withholds their signals, and connect directly once it stops', async () => {
-  const [a, b] = [air.open(A, ours), air.open(B, ours)]
-  air.forwardSignal = () => {}
+  const [a, b] = [network.open(A, ours), network.open(B, ours)]
+  network.forwardSignal = () => {}
   await clock.pass(60_000)
   expect([a.eventLog, b.eventLog, a.mesh.reach]).toEqual([[], [], 'apart'])
-  air.forwardSignal = (from, to, bytes) => air.deliver(from.tab, to, bytes)
+  network.forwardSignal = (from, to, bytes) => network.deliver(from.tab, to, bytes)
   await clock.pass(60_000)
   expect([a.eventLog.at(-1), b.eventLog.at(-1), a.mesh.pathTo(B)]).toEqual([`up ${B}`, `up ${A}`, 'straight'])
 })
 
 test('a server-relayed message is delivered once, intact and only to its addressee, even if the server replays, modifies and misroutes it', async () => {
-  air.isBlocked = true
-  const [a, b] = [air.open(A, ours), air.open(B, ours)]
-  const spy = air.open('zzzz')
-  air.forwardSignal = (from, to, bytes) => {
+  network.isBlocked = true
+  const [a, b] = [network.open(A, ours), network.open(B, ours)]
+  const spy = network.open('zzzz')
+  network.forwardSignal = (from, to, bytes) => {
     const changed = bytes.map((byte, at) => (at === bytes.length - 1 ? byte ^ 1 : byte))
-    for (const receiver of [to, from.tab, spy.tab]) for (const copy of [changed, bytes, bytes]) air.deliver(from.tab, receiver, copy)
+    for (const receiver of [to, from.tab, spy.tab]) for (const copy of [changed, bytes, bytes]) network.deliver(from.tab, receiver, copy)
   }
   await clock.pass(15_000)
   expect([a.mesh.pathTo(B), b.mesh.pathTo(A)]).toEqual(['server', 'server'])

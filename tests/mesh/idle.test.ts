@@ -5,14 +5,14 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 async function linked(): Promise<{
   readonly clock: MemoryClock
-  readonly air: FakeNetwork
+  readonly network: FakeNetwork
   readonly tabs: readonly ReturnType<FakeNetwork['open']>[]
 }> {
   const clock = new MemoryClock()
-  const air = new FakeNetwork(clock)
-  const tabs = [air.open('a'), air.open('b')]
+  const network = new FakeNetwork(clock)
+  const tabs = [network.open('a'), network.open('b')]
   await clock.pass(500)
-  return { clock, air, tabs }
+  return { clock, network, tabs }
 }
 
 test('N3: idle tabs send only eight pings a minute, and their link stays up', async () => {
@@ -28,12 +28,12 @@ test('N3: idle tabs send only eight pings a minute, and their link stays up', as
 })
 
 test('N3: a link that was silent while idle goes down only after one more second of silence once idle mode ends', async () => {
-  const { clock, air, tabs } = await linked()
+  const { clock, network, tabs } = await linked()
   const [a, b] = tabs
   a!.mesh.rest(['b'])
   b!.mesh.rest(['a'])
   await clock.pass(5_000)
-  air.part('a', 'b')
+  network.part('a', 'b')
   await clock.pass(10_000)
   expect(a!.eventLog).not.toContain('down b')
   a!.mesh.rest([])

@@ -87,8 +87,8 @@ describe('Link handshake and liveness', () => {
 
   test('a link sends pings only while it has no other traffic', async () => {
     const clock = new MemoryClock()
-    const air = new FakeNetwork(clock)
-    const [a, b] = [air.open('a'), air.open('b')]
+    const network = new FakeNetwork(clock)
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(100)
     const before = a.ends[0]!.sent
     for (let at = 0; at < 50; at += 1) {

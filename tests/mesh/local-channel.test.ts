@@ -7,18 +7,18 @@ import { MemoryBrowser } from '../support/memory-local-channel.ts'
 const clock = new MemoryClock()
 
 function inOneBrowser(): FakeNetwork {
-  const air = new FakeNetwork(clock)
-  air.browser = new MemoryBrowser(clock)
-  return air
+  const network = new FakeNetwork(clock)
+  network.browser = new MemoryBrowser(clock)
+  return network
 }
 
 const state = ({ mesh }: FakeNetworkTab, { tab }: FakeNetworkTab): string | undefined =>
   mesh.links().find((link) => link.tab === tab)?.state
 
 test('N9: tabs of one browser connect within two seconds without a signaling server, and deliver their farewell', async () => {
-  const air = inOneBrowser()
-  air.hasSignaling = false
-  const [a, b] = [air.open('a'), air.open('b')]
+  const network = inOneBrowser()
+  network.hasSignaling = false
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(2_000)
   expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   await clock.pass(60_000)
@@ -29,13 +29,13 @@ test('N9: tabs of one browser connect within two seconds without a signaling ser
 })
 
 test('N9: tabs of one browser use BroadcastChannel while the network is down, and a direct link once it is back', async () => {
-  const air = inOneBrowser()
-  air.isBlocked = true
-  const [a, b] = [air.open('a'), air.open('b')]
+  const network = inOneBrowser()
+  network.isBlocked = true
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(60_000)
   expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   expect(a.mesh.pathTo('b')).toBe('near')
-  air.isBlocked = false
+  network.isBlocked = false
   a.mesh.retryNow()
   await clock.pass(20_000)
   expect([a.eventLog, b.eventLog]).toEqual([
@@ -46,8 +46,8 @@ test('N9: tabs of one browser use BroadcastChannel while the network is down, an
 })
 
 test('tabs of one browser never open a relayed link if the direct link comes up at once', async () => {
-  const air = inOneBrowser()
-  const [a, b] = [air.open('a'), air.open('b')]
+  const network = inOneBrowser()
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(60_000)
   expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   expect(a.mesh.pathTo('b')).toBe('straight')

@@ -7,15 +7,15 @@ import { FakeNetwork, type FakeNetworkTab, type MemoryEnd } from '../support/fak
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: FakeNetwork
+let network: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new FakeNetwork(clock)
+  network = new FakeNetwork(clock)
 })
 
 async function linked(): Promise<readonly [FakeNetworkTab, FakeNetworkTab]> {
-  const [a, b] = [air.open('a'), air.open('b')]
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(100)
   expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   return [a, b]
@@ -27,10 +27,10 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
 describe('Connecting', () => {
   test('N1 N2: the tab with the lower id makes the offer regardless of join order, and each two tabs share one connection', async () => {
-    const b = air.open('b')
+    const b = network.open('b')
     await clock.pass(50)
-    const a = air.open('a')
-    const c = air.open('c')
+    const a = network.open('a')
+    const c = network.open('c')
     await clock.pass(100)
     expect([a.eventLog, b.eventLog, c.eventLog].map((told) => told.toSorted())).toEqual([
       ['up b', 'up c'],
@@ -43,27 +43,27 @@ describe('Connecting', () => {
   })
 
   test('a connection attempt times out after ten seconds and is retried with backoff', async () => {
-    air.isBlocked = true
-    air.signalsOnly()
-    const [a, b] = [air.open('a'), air.open('b')]
+    network.isBlocked = true
+    network.signalsOnly()
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(9_900)
     expect([a.ends.length, b.ends.length]).toEqual([1, 1])
     await clock.pass(200_000)
     expect(a.ends.length).toBeGreaterThan(5)
     expect(a.ends.length).toBeLessThan(20)
     expect(a.ends.filter(({ isClosed: isOver }) => !isOver).length).toBeLessThanOrEqual(1)
-    air.isBlocked = false
+    network.isBlocked = false
     a.mesh.retryNow()
     await clock.pass(RECONNECT_TIMEOUT)
     expect([a.eventLog, b.eventLog]).toEqual([['up b'], ['up a']])
   })
 
   test('retryNow on the non-initiating tab makes the initiator reconnect at once', async () => {
-    air.isBlocked = true
-    air.signalsOnly()
-    const [a, b] = [air.open('a'), air.open('b')]
+    network.isBlocked = true
+    network.signalsOnly()
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(100_000)
-    air.isBlocked = false
+    network.isBlocked = false
     while (a.mesh.links()[0]!.state !== 'waiting') await clock.pass(10)
     b.mesh.retryNow()
     await clock.pass(50)
@@ -219,7 +219,7 @@ describe('Without the signaling server', () => {
     expect(a.ends.length).toBe(1)
     expect(a.mesh.links()).toEqual([])
 
-    const c = air.open('c')
+    const c = network.open('c')
     await clock.pass(100)
     c.mesh.farewell([])
     await clock.pass(10)

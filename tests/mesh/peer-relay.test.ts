@@ -5,15 +5,15 @@ import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: FakeNetwork
+let network: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new FakeNetwork(clock)
+  network = new FakeNetwork(clock)
 })
 
 async function linked(...names: readonly string[]): Promise<readonly FakeNetworkTab[]> {
-  const tabs = names.map((name) => air.open(name))
+  const tabs = names.map((name) => network.open(name))
   await clock.pass(100)
   for (const tab of tabs) expect(tab.eventLog).toHaveLength(names.length - 1)
   return tabs
@@ -33,7 +33,7 @@ const relayedCount = (tab: FakeNetworkTab): number => tab.mesh.counts['carried']
 describe('N7: relaying through a third tab', () => {
   test('two tabs reconnect through a relay peer as soon as their direct link times out', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(1_400)
     expect(a!.eventLog).toEqual(['up b', 'up c', 'down b', 'up b'])
     expect(await canExchangeMessages(a!, b!, 'round')).toBe(true)
@@ -42,7 +42,7 @@ describe('N7: relaying through a third tab', () => {
 
   test('a relayed link stays up for five minutes while the direct link is cut', async () => {
     const [a, b] = await linked('a', 'b', 'c')
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(300_000)
     expect([a!.eventLog.length, b!.eventLog.length]).toEqual([4, 4])
     expect(await canExchangeMessages(a!, b!, 'still')).toBe(true)
@@ -50,7 +50,7 @@ describe('N7: relaying through a third tab', () => {
 
   test('two tabs switch to a relay peer when their direct link fails in one direction only', async () => {
     const [a, b] = await linked('a', 'b', 'c')
-    air.blockIncoming('b', 'a')
+    network.blockIncoming('b', 'a')
     await clock.pass(2_500)
     expect(await canExchangeMessages(a!, b!, 'both ways')).toBe(true)
     await clock.pass(60_000)
@@ -59,18 +59,18 @@ describe('N7: relaying through a third tab', () => {
 
   test('a new tab that can reach only one of two tabs is relayed to the other within four seconds', async () => {
     const [a] = await linked('a', 'b')
-    air.part('a', 'c')
-    const c = air.open('c')
+    network.part('a', 'c')
+    const c = network.open('c')
     await clock.pass(3_900)
     expect(await canExchangeMessages(a!, c, 'welcome')).toBe(true)
   })
 
   test('relaying stops as soon as the direct link is restored', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
-    air.part('a', 'b')
+    network.part('a', 'b')
     for (const tab of [a!, b!]) for (const end of tab.ends) if (end.hasIce) end.hasIce = false
     await clock.pass(60_000)
-    air.heal()
+    network.heal()
     await clock.pass(500)
     const before = relayedCount(c!)
     expect(await canExchangeMessages(a!, b!, 'straight')).toBe(true)
@@ -80,7 +80,7 @@ describe('N7: relaying through a third tab', () => {
 
   test('another tab takes over relaying when the relay peer crashes', async () => {
     const [a, b, c, d] = await linked('a', 'b', 'c', 'd')
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(2_000)
     const [relayPeer, other] = relayedCount(c!) > 0 ? [c!, d!] : [d!, c!]
     for (const end of relayPeer.ends) end.isDead = true
@@ -91,7 +91,7 @@ describe('N7: relaying through a third tab', () => {
 
   test("a closing tab's farewell reaches a relayed peer before the link to the relay peer closes", async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(2_000)
     a!.mesh.farewell([
       { tab: 'c', message: bytesOf('bye c') },
@@ -134,7 +134,7 @@ describe("N8: limits on a relay peer's load", () => {
       return sentBy(c!) - before
     }
     const own = await talk()
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(2_000)
     const all = await talk()
     expect(all).toBeGreaterThan(own)
@@ -145,7 +145,7 @@ describe("N8: limits on a relay peer's load", () => {
   test('a relay peer drops traffic beyond its relay budget', async () => {
     const names = ['a', 'b', 'd', 'e', 'f']
     const [c, ...others] = await linked('c', ...names)
-    for (const one of names) for (const other of names) if (one < other) air.part(one, other)
+    for (const one of names) for (const other of names) if (one < other) network.part(one, other)
     await clock.pass(2_000)
     const before = sentBy(c!)
     for (let second = 0; second < 20; second += 1) {
@@ -158,9 +158,9 @@ describe("N8: limits on a relay peer's load", () => {
 
   test('tabs that are three hops apart use the server relay, because peer relaying is limited to two hops', async () => {
     const [a, b, c, d] = await linked('a', 'b', 'c', 'd')
-    air.part('a', 'b')
-    air.part('a', 'd')
-    air.part('b', 'c')
+    network.part('a', 'b')
+    network.part('a', 'd')
+    network.part('b', 'c')
     await clock.pass(10_000)
     expect(await canExchangeMessages(a!, d!, 'over c')).toBe(true)
     expect(await canExchangeMessages(b!, c!, 'over d')).toBe(true)
@@ -169,7 +169,7 @@ describe("N8: limits on a relay peer's load", () => {
 
   test('a large relayed message arrives intact, and excess traffic is dropped at the sender rather than at the relay peer', async () => {
     const [a, b, c] = await linked('a', 'b', 'c')
-    air.part('a', 'b')
+    network.part('a', 'b')
     await clock.pass(2_000)
     const large = Uint8Array.from({ length: 300_000 }, (_, at) => at % 251)
     a!.mesh.send('b', large)

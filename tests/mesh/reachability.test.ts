@@ -4,12 +4,12 @@ import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: FakeNetwork
+let network: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new FakeNetwork(clock)
-  air.signalsOnly()
+  network = new FakeNetwork(clock)
+  network.signalsOnly()
 })
 
 /** The values of the tab's `reach` over time, without consecutive duplicates. */
@@ -23,19 +23,19 @@ async function reachHistory(tab: FakeNetworkTab, seconds: number): Promise<reado
 }
 
 test('`reach` becomes `apart` when the network blocks two tabs, and stays so until they connect', async () => {
-  air.isBlocked = true
-  const [a, b] = [air.open('a'), air.open('b')]
+  network.isBlocked = true
+  const [a, b] = [network.open('a'), network.open('b')]
   expect(await reachHistory(a, 60)).toEqual(['trying', 'apart'])
   expect(b.mesh.reach).toBe('apart')
-  air.isBlocked = false
+  network.isBlocked = false
   expect(await reachHistory(a, 60)).toEqual(['apart', 'linked'])
 })
 
 test('`reach` is `linked` for a lone tab, also after an unreachable peer has left', async () => {
-  air.isBlocked = true
-  const a = air.open('a')
+  network.isBlocked = true
+  const a = network.open('a')
   expect(await reachHistory(a, 20)).toEqual(['linked'])
-  const b = air.open('b')
+  const b = network.open('b')
   await clock.pass(20_000)
   expect(a.mesh.reach).toBe('apart')
   b.leave()
@@ -43,25 +43,25 @@ test('`reach` is `linked` for a lone tab, also after an unreachable peer has lef
 })
 
 test('`reach` never becomes `apart` for unreachable peers that leave within four seconds', async () => {
-  const a = air.open('a')
+  const a = network.open('a')
   for (const name of ['b', 'c', 'd']) {
-    air.isBlocked = true
-    const other = air.open(name)
+    network.isBlocked = true
+    const other = network.open(name)
     expect(await reachHistory(a, 4)).not.toContain('apart')
-    air.isBlocked = false
+    network.isBlocked = false
     other.leave()
   }
 })
 
 test('`reach` never becomes `apart` while a first link is slow to connect at one second of latency', async () => {
-  air.arrivesAfter = 1_000
-  const a = air.open('a')
-  air.open('b')
+  network.arrivesAfter = 1_000
+  const a = network.open('a')
+  network.open('b')
   expect(await reachHistory(a, 20)).toEqual(['linked', 'trying', 'linked'])
 })
 
 test('`reach` does not become `apart` for a crashed peer that the signaling server still lists', async () => {
-  const [a, b] = [air.open('a'), air.open('b')]
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(100)
   expect(a.mesh.reach).toBe('linked')
   for (const end of b.ends) end.isDead = true
@@ -71,7 +71,7 @@ test('`reach` does not become `apart` for a crashed peer that the signaling serv
 })
 
 test('`reach` never becomes `apart` during or after an injected cut', async () => {
-  const [a, b] = [air.open('a'), air.open('b')]
+  const [a, b] = [network.open('a'), network.open('b')]
   await clock.pass(100)
   a.mesh.cut([b.tab])
   await clock.pass(60_000)

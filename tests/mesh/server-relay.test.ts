@@ -9,9 +9,9 @@ import { MemoryClock } from '../support/memory-clock.ts'
 describe('N10: relaying through the signaling server', () => {
   test('two tabs with no other path connect through the server within ten seconds, and directly once that is possible', async () => {
     const clock = new MemoryClock()
-    const air = new FakeNetwork(clock)
-    air.isBlocked = true
-    const [a, b] = [air.open('a'), air.open('b')]
+    const network = new FakeNetwork(clock)
+    network.isBlocked = true
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(10_000)
     expect([a.eventLog, b.eventLog, a.mesh.reach]).toEqual([['up b'], ['up a'], 'linked'])
     expect([a.mesh.pathTo('b'), b.mesh.pathTo('a')]).toEqual(['server', 'server'])
@@ -19,7 +19,7 @@ describe('N10: relaying through the signaling server', () => {
     a.mesh.send('b', large)
     await clock.pass(3_000)
     expect(b.eventLog.at(-1)).toBe('a says pattern:100000')
-    air.isBlocked = false
+    network.isBlocked = false
     await clock.pass(25_000)
     expect(a.eventLog).toEqual(['up b', 'down b', 'up b'])
     expect(a.mesh.pathTo('b')).toBe('straight')
@@ -27,12 +27,12 @@ describe('N10: relaying through the signaling server', () => {
 
   test('two tabs switch from the server relay to a relay peer when a third tab joins', async () => {
     const clock = new MemoryClock()
-    const air = new FakeNetwork(clock)
-    air.part('a', 'b')
-    const [a, b] = [air.open('a'), air.open('b')]
+    const network = new FakeNetwork(clock)
+    network.part('a', 'b')
+    const [a, b] = [network.open('a'), network.open('b')]
     await clock.pass(10_000)
     expect(a.mesh.pathTo('b')).toBe('server')
-    air.open('c')
+    network.open('c')
     await clock.pass(10_000)
     expect([a.mesh.pathTo('b'), b.mesh.pathTo('a')]).toEqual([{ over: 'c' }, { over: 'c' }])
     expect(a.eventLog).toEqual(['up b', 'up c'])
@@ -40,9 +40,9 @@ describe('N10: relaying through the signaling server', () => {
 
   test('twelve tabs that all depend on the rate-limited server relay lose no link under heartbeat traffic', async () => {
     const clock = new MemoryClock()
-    const air = new FakeNetwork(clock)
-    air.isBlocked = true
-    const [leader, ...others] = Array.from({ length: 12 }, (_, at) => air.open(`tab${at}`))
+    const network = new FakeNetwork(clock)
+    network.isBlocked = true
+    const [leader, ...others] = Array.from({ length: 12 }, (_, at) => network.open(`tab${at}`))
     const [ask, answer] = [new Uint8Array(216), new Uint8Array(109)]
     for (let beat = 0; beat < 40 * 20; beat += 1) {
       for (const other of others) {

@@ -5,19 +5,19 @@ import { FakeNetwork, type FakeNetworkTab } from '../support/fake-network.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 let clock: MemoryClock
-let air: FakeNetwork
+let network: FakeNetwork
 
 beforeEach(() => {
   clock = new MemoryClock()
-  air = new FakeNetwork(clock)
-  air.signalsOnly()
-  air.topologyRules = { others: 3, supportsSparse: (tab) => !tab.startsWith('old') }
+  network = new FakeNetwork(clock)
+  network.signalsOnly()
+  network.topologyRules = { others: 3, supportsSparse: (tab) => !tab.startsWith('old') }
 })
 
 /** Opens a tab for each letter; capital letters are voters. The first four briefly form a small room, so they are fully connected. */
 function room(letters: string): readonly FakeNetworkTab[] {
   return Array.from(letters, (letter) => {
-    const tab = air.open(letter)
+    const tab = network.open(letter)
     tab.mesh.vote(letter === letter.toUpperCase())
     return tab
   })
@@ -56,7 +56,7 @@ test('O16: a mesh is connecting until it has a link to every tab in the room', a
 })
 
 test('O16: a mesh is no longer connecting once an attempt to reach the signaling server has failed', () => {
-  const tab = air.open('a')
+  const tab = network.open('a')
   tab.failToConnect()
   expect(tab.mesh.isConnecting).toBe(false)
 })
@@ -92,7 +92,7 @@ test('N15: all tabs in a large room reach each other even if there is no voter',
 
 test('N15: a tab with an older build gets a direct link to every tab in a large room', async () => {
   const tabs = room('aBcde')
-  const old = air.open('old')
+  const old = network.open('old')
   await clock.pass(10_000)
   expect(links(old)).toBe(5)
   expect(tabs.map(links)).toEqual([4, 5, 4, 4, 2])
@@ -100,7 +100,7 @@ test('N15: a tab with an older build gets a direct link to every tab in a large 
 
 /** Opens a room with the production threshold for large rooms. The first two tabs vote, and all tabs reach each other. */
 async function roomOf(size: number): Promise<readonly FakeNetworkTab[]> {
-  air.topologyRules = { ...air.topologyRules, others: LIMITS.linkedTabs }
+  network.topologyRules = { ...network.topologyRules, others: LIMITS.linkedTabs }
   const tabs = room('ABcdefghijklmnopqrst'.slice(0, size))
   await clock.pass(60_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => size - 1))
@@ -112,7 +112,7 @@ const downs = (tabs: readonly FakeNetworkTab[]): readonly string[] =>
 
 test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
   const tabs = await roomOf(20)
-  const sent = (): number => air.ends.reduce((sum, end) => sum + end.sent, 0)
+  const sent = (): number => network.ends.reduce((sum, end) => sum + end.sent, 0)
   const [before, lost] = [sent(), downs(tabs)]
   await clock.pass(60_000)
   expect(sent() - before).toBeLessThan((6 * 5 * 60_000) / TIMES.ping)
@@ -137,8 +137,8 @@ test('N16: every tab in a large room detects a crashed non-voter within a minute
 })
 
 test("A17 N15: a keeper receives a tab's HELLO update at once, even in a large room", async () => {
-  air.forwardSignal = (from, to, bytes) => air.deliver(from.tab, to, bytes)
-  const keeper = air.open('0'.repeat(40))
+  network.forwardSignal = (from, to, bytes) => network.deliver(from.tab, to, bytes)
+  const keeper = network.open('0'.repeat(40))
   const [tab] = room('abcde')
   await clock.pass(10_000)
   tab!.mesh.setHello(new TextEncoder().encode('idle'), true)

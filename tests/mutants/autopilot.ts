@@ -5,7 +5,7 @@ import type { Mutant } from './mutant.ts'
 const autopilot = inFile('autopilot')
 const members = inFile('memberHealth')
 const host = inFile('host')
-const traffic = inFile('frameIo')
+const frames = inFile('frameIo')
 const pilot = inFile('autopilotDriver')
 
 const PILOT_ONE = members(
@@ -180,16 +180,16 @@ export const STRANGERS: readonly Mutant[] = [
     'a node of another cluster is let in',
     'NuRaft f51ca25, 83a847b',
     host('if (refusal !== null) return transport.refuse(tab, refusal)\n', '', '#handleHello'),
-    traffic("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
+    frames("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
   ),
   mutant(
     'frames of another cluster are read',
     'NuRaft f51ca25, 83a847b',
-    traffic("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
+    frames("if (read.value.cluster !== cluster) return this.#refuse('another cluster')\n", '', 'open'),
   ),
   mutant(
     'messages are taken from a tab that does not host their sender',
     'ours',
-    host("else if (this.routes.tabOf(message.from) !== tab) this.traffic.count('not its tab')\n", '', '#receive'),
+    host("else if (this.routes.tabOf(message.from) !== tab) this.frames.count('not its tab')\n", '', '#receive'),
   ),
 ]

@@ -130,7 +130,7 @@ const GATES: readonly Mutant[] = [
   mutant(
     'the leader of a room builds only on what is applied',
     'ours',
-    gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
+    gate('log = leaderExecution?.follow(log, body.command.bytes)', 'void body', '#scan'),
   ),
   mutant('of commands in one turn each is judged alone', 'ours', gate('    stepSeqs.set(session, seq)\n', '', 'admitCommands')),
   mutant(

@@ -3,7 +3,7 @@ import { inFile, mutant } from './mutant.ts'
 import type { Mutant } from './mutant.ts'
 
 const status = inFile('status')
-const traffic = inFile('frameIo')
+const frames = inFile('frameIo')
 const elections = inFile('electionStats')
 const host = inFile('host')
 const runner = inFile('nodeRunner')
@@ -23,14 +23,14 @@ export const STATUS: readonly Mutant[] = [
   mutant(
     'reports to other tabs are not weighed',
     'ours',
-    traffic('+= frame.byteLength\n    this.#transport', '+= frame[0] === 1 ? 0 : frame.byteLength\n    this.#transport', 'send'),
+    frames('+= frame.byteLength\n    this.#transport', '+= frame[0] === 1 ? 0 : frame.byteLength\n    this.#transport', 'send'),
   ),
   mutant(
     'the bytes of unreadable frames are not counted',
     'ours',
-    host('    this.traffic.countReceived(bytes)\n', '    if (frameKind(bytes) !== null) this.traffic.countReceived(bytes)\n', '#receive'),
+    host('    this.frames.countReceived(bytes)\n', '    if (frameKind(bytes) !== null) this.frames.countReceived(bytes)\n', '#receive'),
   ),
-  mutant('heartbeats count as messages with entries', 'ours', traffic(' || message.entries.length === 0', '', '#countEntries')),
+  mutant('heartbeats count as messages with entries', 'ours', frames(' || message.entries.length === 0', '', '#countEntries')),
   mutant(
     'an election counts once for every term that it took',
     'ours',

@@ -83,7 +83,9 @@ class KeptList {
 
   expectAll(lists: readonly ListClient[], items: string): Promise<void> {
     return this.fixture.until(() =>
-      [this.keeper, ...lists].every((list) => sorted(list) === items && !list.isMoving && list.host.cluster === this.keeper.host.cluster),
+      [this.keeper, ...lists].every(
+        (list) => sorted(list) === items && !list.isSwitching && list.host.cluster === this.keeper.host.cluster,
+      ),
     )
   }
 }

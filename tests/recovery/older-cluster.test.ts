@@ -51,7 +51,7 @@ test("G5: a tab with a log stays in its own cluster until the other cluster's le
   fixture.laptop.net.get('b')!.heal()
   await fixture.pass(20_000)
   await fixture.submit(phone, add('salt'))
-  expect([phone.host.cluster, phone.isMoving]).toEqual([own, false])
+  expect([phone.host.cluster, phone.isSwitching]).toEqual([own, false])
 
   laptop.leave()
   await fixture.tab(fixture.laptop, 'd')
@@ -87,7 +87,7 @@ test('C21: edits made during a switch to a cluster at a lower level are agreed t
     given.push(`item ${given.length}`)
     if (given.length < 200) void phone.submit(packCommand(forLevel(phone.replica.level, { ...add(given.at(-1)!), at: 29_000_000 })))
     hidden += phone.proposals.pending().filter(isAdd).length - pendingCommands(phone).length
-    return phone.host.cluster === tablet.host.cluster && !phone.isMoving
+    return phone.host.cluster === tablet.host.cluster && !phone.isSwitching
   })
   await fixture.until(() => given.slice(0, 199).every((text) => texts(tablet).includes(text)))
   expect([tablet.replica.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
@@ -183,7 +183,7 @@ test('C19, G7: a take that a lower-level cluster could not merge is restored onc
   const milk = (): Item => phone.replica.agreed.view().items[0]!
   await fixture.submit(phone, { type: 'take', id: milk().id, taken: true, from: null })
   fixture.laptop.net.get('a')!.heal()
-  await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving && phone.status.voters.length === 2)
+  await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isSwitching && phone.status.voters.length === 2)
   await fixture.pass(10_000)
   expect(milk().holder).toBe(undefined)
   laptop.leave()

@@ -72,7 +72,7 @@ describe('returning to the previous cluster', () => {
     await fixture.until(() => phone.host.cluster === tablet.host.cluster)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
     await fixture.pass(20_000)
-    expect([phone.host.cluster, phone.status.role, phone.isMoving]).toEqual([own, 'leader', false])
+    expect([phone.host.cluster, phone.status.role, phone.isSwitching]).toEqual([own, 'leader', false])
   })
 
   test('G5: a browser returns to a cluster in which it was only a learner, if it received nothing in the new one', async () => {
@@ -89,7 +89,7 @@ describe('returning to the previous cluster', () => {
       await fixture.until(() => phone.host.cluster === tablet.host.cluster)
       fixture.laptop.net.get('c')!.cut(['b'])
       await fixture.pass(1_000)
-      expect([texts(phone), phone.isMoving, phone.canForceNewCluster]).toEqual([['milk'], true, false])
+      expect([texts(phone), phone.isSwitching, phone.canForceNewCluster]).toEqual([['milk'], true, false])
       await fixture.until(() => phone.canForceNewCluster)
       await phone.forceNewCluster()
       expect(await fixture.submit(phone, add('salt'))).toMatchObject({ ok: true })
@@ -145,7 +145,7 @@ test('C22, G7: an edit of a page that closed during a cluster switch is agreed, 
   await fixture.pass(3_000)
   const tea = phone.replica.agreed.view().items.find(({ text }) => text === 'tea')!.id
   fixture.laptop.net.get('a')!.heal()
-  await fixture.until(() => writer.isMoving)
+  await fixture.until(() => writer.isSwitching)
   void writer.submit(packCommand({ type: 'edit', id: tea, revision: 1, text: 'green tea' }))
   await fixture.pass(50)
   writer.leave()

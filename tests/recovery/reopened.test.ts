@@ -15,7 +15,7 @@ test.each([
     await phone.forceNewCluster()
     await fixture.submit(phone, add('salt'))
     fixture.laptop.net.get('a')!.heal()
-    await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isMoving)
+    await fixture.until(() => phone.host.cluster === laptop.host.cluster && !phone.isSwitching)
     for (const text of ['eggs', 'ham', 'tea']) await fixture.submit(phone, add(text))
     await fixture.pass(wait)
     phone.leave()

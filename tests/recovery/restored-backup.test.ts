@@ -32,7 +32,7 @@ test.each([
   laptop.leave()
   restore()
   const restored = await fixture.tab(fixture.laptop, 'c')
-  await fixture.until(() => [restored, phone].every((list) => texts(list).join() === 'salt,milk' && !list.isMoving))
+  await fixture.until(() => [restored, phone].every((list) => texts(list).join() === 'salt,milk' && !list.isSwitching))
   await Promise.all([fixture.submit(restored, add('tea')), fixture.submit(phone, add('rice'))])
   await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
 })

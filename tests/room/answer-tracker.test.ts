@@ -41,7 +41,7 @@ class Page {
   readonly changes: (readonly [RoomAnswer, RoomAnswer])[] = []
   readonly tracker = new AnswerTracker({ client: this }, (_, before, after) => this.changes.push([before, after]))
   currentReplica: RoomReplica
-  isMoving = false
+  isSwitching = false
   #seq = 0
 
   constructor(answer: () => unknown) {
@@ -143,10 +143,10 @@ test('O10: changes that arrive in a snapshot are reported in order, once the clu
     await page.tracker.submit(ASK)
     run(other, numbered(seq))
   }
-  page.isMoving = true
+  page.isSwitching = true
   page.switchTo(throughSnapshot(other))
   expect(page.changes).toEqual([])
-  page.isMoving = false
+  page.isSwitching = false
   page.tracker.check()
   expect(page.changes.map(([, [, after]]) => after)).toEqual([1, 2])
 })

@@ -36,7 +36,7 @@ test("O5: after two clusters of a room reconnect, each side's agreed commands ar
     expect(await rooms.submitAndWait(tabs[1], 'say', `b ${word}`)).toMatchObject([0, expect.any(Number)])
   }
   tabs[0].host.options.transport.heal()
-  await rooms.until(() => tabs.every((tab) => said(tab).length === 7 && !tab.isMoving))
+  await rooms.until(() => tabs.every((tab) => said(tab).length === 7 && !tab.isSwitching))
   expect(said(tabs[0])).toEqual(said(tabs[1]))
   for (const side of ['a', 'b'])
     expect(said(tabs[0]).filter((word) => word.startsWith(`${side} `))).toEqual([`${side} one`, `${side} two`, `${side} three`])
@@ -49,6 +49,6 @@ test("O5: commands that are pending when two clusters reconnect run after that s
   await rooms.submitAndWait(leader, 'say', 'elsewhere')
   void rooms.submit(stuck, 'say', 'three')
   tabs[0].host.options.transport.heal()
-  await rooms.until(() => tabs.every((tab) => said(tab).length === 4 && !tab.isMoving))
+  await rooms.until(() => tabs.every((tab) => said(tab).length === 4 && !tab.isSwitching))
   expect(said(stuck).filter((word) => word !== 'elsewhere')).toEqual(['one', 'two', 'three'])
 })

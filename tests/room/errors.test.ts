@@ -74,8 +74,8 @@ test('O2: a replica that ignores the fields of an error, as older builds do, has
     replica.begin({}, 0)
     return replica
   }) as [RoomReplica, RoomReplica]
-  const { bytes } = leader.completing.complete(
-    leader.completing.applied(),
+  const { bytes } = leader.leaderExecution.complete(
+    leader.leaderExecution.applied(),
     packCall({ name: 'take', argument: 1, by: 'ada', version: 1 }),
   ) as Completion<unknown>
   const read = unpack(bytes, LIMITS.entryBytes)

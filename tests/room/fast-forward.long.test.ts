@@ -95,7 +95,7 @@ test.each(['together', 'shorter first', 'longer first'])(
     else ann.host.options.transport.cut(['ben', 'cleo2'])
     const cleo2 = await rooms.tab(browser, 'cleo2')
     if (order === 'shorter first') await meet(rooms, cleo2, ben)
-    if (order === 'together') await rooms.until(() => cleo2.isMoving)
+    if (order === 'together') await rooms.until(() => cleo2.isSwitching)
     expect((await meet(rooms, ann, ben, cleo2)).sold).toEqual(sold)
   },
 )
@@ -107,7 +107,7 @@ test('O19: a guest that arrives first leaves the merge to a member with storage'
   const { catalogue } = stateOf(cleo)
   ann.host.options.transport.cut(['ben'])
   ben.host.options.transport.heal()
-  await rooms.until(() => cleo.isMoving)
+  await rooms.until(() => cleo.isSwitching)
   await rooms.pass(7_000)
   expect((await meet(rooms, ann, ben, cleo)).catalogue).toEqual(catalogue)
 })

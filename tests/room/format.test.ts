@@ -23,8 +23,8 @@ const commands = {
   reverse: (state: List) => void (state.todos = state.todos.toReversed()),
 }
 const upgrade = (state: List): void => commands.mark(state, 'upgraded'.repeat(10))
-const notesOf = ({ completing }: RoomReplica): readonly unknown[] => [
-  ...new Set((completing.applied().value[0] as List).todos.map(({ note }) => note)),
+const notesOf = ({ leaderExecution }: RoomReplica): readonly unknown[] => [
+  ...new Set((leaderExecution.applied().value[0] as List).todos.map(({ note }) => note)),
 ]
 
 function replicaOf(rules: Partial<Rules> = {}, from?: RoomReplica, length = 1_000): RoomReplica {
@@ -59,7 +59,7 @@ test.each(['command', 'upgrade'])('O11: a follower at format 1 applies a large %
   const old = replicaOf({}, undefined, 0)
   const [leader, follower] = [replicaOf(rules, old), replicaOf(rules, old)]
   append(follower, ...run(leader, 'add').entries)
-  expect([formatOf(follower.level), (follower.completing.applied().value[0] as List).n]).toEqual([1, 1])
+  expect([formatOf(follower.level), (follower.leaderExecution.applied().value[0] as List).n]).toEqual([1, 1])
   expect(follower.stateHash()).toEqual(leader.stateHash())
 })
 
@@ -85,7 +85,7 @@ test.each([1, 2])('O11: a patch of the bookkeeping applies only in format 2, and
   const bytes = packCompleted({ name: '', argument: null, by: '', version: 1, patch: [[[3], { fired: 7 }]], answer: [0] })
   const command = { header: { session: 't0_ben', seq: 1, settled: 0 }, bytes }
   append(room, { body: { type: 'level', level: withFormat(3, format) } }, { body: { type: 'command', command } })
-  expect(replicaOf({}, room).completing.applied().value[3]).toEqual(format === 2 ? { fired: 7 } : null)
+  expect(replicaOf({}, room).leaderExecution.applied().value[3]).toEqual(format === 2 ? { fired: 7 } : null)
 })
 
 test('O12: a follower applies a large command with its last entry, also if it restores a snapshot between the parts', () => {

@@ -13,7 +13,7 @@ const cut = (tab: RoomTab, ...others: string[]): void => tab.host.options.transp
 async function forceNewCluster(rooms: Rooms, tab: RoomTab): Promise<void> {
   await rooms.until(() => tab.canForceNewCluster)
   await tab.forceNewCluster()
-  await rooms.until(() => tab.status.role === 'leader' && !tab.isMoving)
+  await rooms.until(() => tab.status.role === 'leader' && !tab.isSwitching)
 }
 
 /**

@@ -50,9 +50,9 @@ function leaderWith(given: Partial<Rules>): {
   const rules = { ...TIMERS, version: 1, wall: () => wall, report: (message: string) => void errors.push(message), ...given }
   const replica = new RoomReplica(replicationOf(1, REPLICA, 2), rules)
   replica.begin(START, 0)
-  let position = replica.completing.applied()
+  let position = replica.leaderExecution.applied()
   const complete = (bytes: Uint8Array): State => {
-    const completion = replica.completing.complete(position, bytes)
+    const completion = replica.leaderExecution.complete(position, bytes)
     if (typeof completion === 'number') throw new Error(`The command needs level ${completion}.`)
     position = completion.state
     return position.value[0] as State

@@ -84,7 +84,7 @@ describe.concurrent('Repair of a damaged kept list', () => {
     const list = await damagedList(damage)
     const tab = await list.author.open(list.secret)
     expect(await tab.add('Stove')).toMatchObject({ ok: true })
-    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.client.isMoving)
+    await tab.until(() => isKept(tab) && tab.items.length === 4 && !tab.client.isSwitching)
     tab.close()
     await expectOnServer(list, ['Tent', 'Lamp', 'Rope', 'Stove'])
     expect(list.events.filter((event) => event === 'damaged-list' || event === 'resolved')).toEqual(['damaged-list', 'resolved'])

@@ -64,7 +64,7 @@ export class WrittenRoom {
     this.#pending.add(since)
     const tab = this.#tabs[this.#editCount % 3]!
     // A real user's keystrokes would end idle mode before the edit.
-    tab.client.host.resting.use()
+    tab.client.host.idle.recordActivity()
     const { ok } = await tab.add(text)
     this.#pending.delete(since)
     if (ok) this.#agreed.push(text)

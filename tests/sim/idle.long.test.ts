@@ -47,7 +47,7 @@ const terms = ({ pages }: Cluster): readonly number[] => pages.flatMap(({ nodes 
 async function agreedAfter(simulation: Simulation, page: SimPage): Promise<number> {
   const before = page.client!.replica.lastApplied
   const since = simulation.now
-  page.deliver(() => page.client!.host.resting.use())
+  page.deliver(() => page.client!.host.idle.recordActivity())
   page.deliver(() => void page.client!.submit(new Uint8Array(1)))
   while (page.client!.proposals.count > 0 || page.client!.replica.lastApplied === before) await simulation.run(simulation.now + 5)
   return simulation.now - since
@@ -56,7 +56,7 @@ async function agreedAfter(simulation: Simulation, page: SimPage): Promise<numbe
 test('E28 K8: three idle tabs exchange only a heartbeat and its reply every five seconds, and stay in one term', async () => {
   const { cluster, simulation, frames } = await idleCluster(1)
   const [before, since] = [terms(cluster), frames()]
-  expect(cluster.pages.map(({ client }) => client?.host.resting.activity)).toEqual(['resting', 'resting', 'resting'])
+  expect(cluster.pages.map(({ client }) => client?.host.idle.activity)).toEqual(['resting', 'resting', 'resting'])
   await simulation.run(simulation.now + 60_000)
   expect(frames() - since).toBe((2 * 2 * 60) / 5)
   expect(terms(cluster)).toEqual(before)

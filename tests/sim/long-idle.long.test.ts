@@ -98,6 +98,6 @@ test('stored data and pending timers do not grow over eight hours of periodic ed
 })
 
 function edit(page: SimPage): void {
-  page.deliver(() => page.client!.host.resting.use())
+  page.deliver(() => page.client!.host.idle.recordActivity())
   page.deliver(() => void page.client!.submit(new Uint8Array(1)))
 }

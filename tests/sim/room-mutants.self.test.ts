@@ -12,11 +12,11 @@ describe('room simulation self-test', () => {
   test.each<[string, Patch]>([
     [
       'a new leader goes on from the state with which it led before',
-      gate('log] = [lastApplied, completing?.applied()]', 'log] = [lastApplied, log ?? completing?.applied()]', '#scan'),
+      gate('log] = [lastApplied, leaderExecution?.applied()]', 'log] = [lastApplied, log ?? leaderExecution?.applied()]', '#scan'),
     ],
     [
       'a new leader does not run again what its log has beyond the applied state',
-      gate('log = completing?.follow(log, body.command.bytes)', 'void body', '#scan'),
+      gate('log = leaderExecution?.follow(log, body.command.bytes)', 'void body', '#scan'),
     ],
   ])('the room simulation finds a duplicate counter value with the mutant in which %s', async (_, ...patches) => {
     const { broken } = await searchRoomSeeds(patches, 1, SEEDS, true)

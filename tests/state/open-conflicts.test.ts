@@ -13,7 +13,7 @@ test('G9: a conflict between an edit and a deletion becomes a text conflict when
   phone.submit('t0_ben', 1, { type: 'edit', id: 't0_ada.1', revision: 1, text: 'soy milk' })
   laptop.submit('t0_chi', 1, { type: 'delete', id: 't0_ada.1' })
   const conflicts = diffLists(phone.replica, laptop.replica, 0).conflicts
-  const client = { conflicts, replica: laptop.replica, canGoOn: false, isMoving: false } as unknown as ListClient
+  const client = { conflicts, replica: laptop.replica, canGoOn: false, isSwitching: false } as unknown as ListClient
   const shown = () => new RecoveryState(client, {} as Edits, () => 0).view({ ...INPUT, status: { leader: 'a' } } as never)?.conflicts
   expect(shown()).toMatchObject([{ is: 'gone', had: 'soy milk' }])
   laptop.submit('t0_chi', 2, { type: 'restore', id: 't0_ada.1' })

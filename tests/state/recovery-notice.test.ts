@@ -15,7 +15,7 @@ test('G7: a tab that switches clusters reports its own union, but not earlier un
   const [phone, tablet] = [await open(fixture.phone, 'b'), await open(new Machine(), 'c')]
   const all = [laptop, phone, tablet]
   const areTogether = (items: number): boolean =>
-    all.every((list) => !list.isMoving && list.status.voters.length === 3 && texts(list).length === items)
+    all.every((list) => !list.isSwitching && list.status.voters.length === 3 && texts(list).length === items)
   const forkAndRejoin = async (list: ListClient, tab: string, ...items: readonly string[]): Promise<void> => {
     const net = fixture.laptop.net.get(tab)!
     net.cut(['a', 'b', 'c'].filter((other) => other !== tab))

@@ -65,7 +65,7 @@ async function open(level: number, ...texts: readonly string[]) {
       await phone.forceNewCluster()
       await fixture.until(() => phone.proposals.count + laptop.proposals.count === 0)
       link.heal()
-      await fixture.until(() => [phone, laptop].every((list) => list.status.voters.length === 2 && !list.isMoving))
+      await fixture.until(() => [phone, laptop].every((list) => list.status.voters.length === 2 && !list.isSwitching))
       await fixture.until(() => phone.conflicts.length + laptop.conflicts.length > 0)
       return { agreed: await settle(), conflicts: [...phone.conflicts, ...laptop.conflicts] }
     },

@@ -34,7 +34,7 @@ function pageOf(id: string) {
       hosted: [{ id, role: { name: 'follower' } }],
       routes: { peers: met.split(' ').map((tab) => ({ tab, hello: hello(tab) })) },
       reports: { of: () => [] },
-      resting: { isResting: false },
+      idle: { isIdle: false },
       cluster: 'one',
     }
     const status = { tab: id, id, leader: null, voters: [], learners: [], hosted: [id] }

@@ -105,7 +105,7 @@ test('G4, G6: two newcomers each force a cluster, merge them, and later rejoin t
   fixture.laptop.net.get('a')!.heal()
   const back = await fixture.tab(fixture.phone, 'b2')
   const all = [laptop, back, c, d]
-  await fixture.until(() => all.every((one) => !one.isMoving && texts(one).toSorted().join() === 'milk,salt,tea'))
+  await fixture.until(() => all.every((one) => !one.isSwitching && texts(one).toSorted().join() === 'milk,salt,tea'))
   expect(new Set(all.map(({ host }) => host.cluster)).size).toBe(1)
 })
 
@@ -142,7 +142,7 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
   test('G9 G13: a conflict whose author is away is recorded once and shown on every connected page', async () => {
     const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     fixture.laptop.net.get('c')!.heal()
-    await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isMoving))
+    await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isSwitching))
     await fixture.pass(30_000)
     expect([forced, member, newcomer].map(conflictTexts)).toEqual([['soy milk'], ['soy milk'], ['soy milk']])
   })
@@ -151,11 +151,11 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
     const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     member.leave()
     fixture.laptop.net.get('c')!.heal()
-    await fixture.until(() => newcomer.host.cluster === forced.host.cluster && !newcomer.isMoving)
+    await fixture.until(() => newcomer.host.cluster === forced.host.cluster && !newcomer.isSwitching)
     await fixture.pass(30_000)
     expect(conflictTexts(newcomer)).toEqual(['soy milk'])
     const back = await fixture.tab(fixture.phone, 'b3')
-    await fixture.until(() => back.host.cluster === forced.host.cluster && !back.isMoving)
+    await fixture.until(() => back.host.cluster === forced.host.cluster && !back.isSwitching)
     await fixture.pass(30_000)
     expect(conflictTexts(back)).toEqual(['soy milk'])
   })

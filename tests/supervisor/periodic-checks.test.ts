@@ -74,9 +74,9 @@ test('an idle tab does not poll for logs of other clusters', async () => {
     return nodes(room)
   }
   const list = await ListClient.open({ ...machine.options('t1'), restAfter: 1_000 }, () => {})
-  while (!list.host.resting.isIdle) await pass(machine, 500)
+  while (!list.host.idle.isIdle) await pass(machine, 500)
   await pass(machine, 5_000)
   polls = 0
   await pass(machine, 30_000)
-  expect([polls, list.host.resting.isIdle]).toEqual([0, true])
+  expect([polls, list.host.idle.isIdle]).toEqual([0, true])
 })

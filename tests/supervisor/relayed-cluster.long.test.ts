@@ -9,12 +9,12 @@ import { Machine } from './machine.ts'
 
 class Room {
   readonly machine: Machine
-  readonly air: FakeNetwork
+  readonly network: FakeNetwork
   readonly clients = new Map<string, ListClient>()
 
   constructor(machine: Machine) {
     this.machine = machine
-    this.air = new FakeNetwork(machine.clock)
+    this.network = new FakeNetwork(machine.clock)
   }
 
   static async of(...tabs: readonly string[]): Promise<Room> {
@@ -26,7 +26,7 @@ class Room {
   }
 
   async open(tab: string): Promise<void> {
-    const transport = this.air.place(tab).mesh
+    const transport = this.network.place(tab).mesh
     const remembered = { get: () => null, set: () => {} }
     const opened = ListClient.open({ ...this.machine.options(tab), settings: ROOMY, transport, remembered }, () => {})
     await this.machine.clock.pass(100)
@@ -51,7 +51,7 @@ test('N7: a follower that cannot reach its leader is relayed by a third tab, and
   const { clock } = room.machine
   const { leader, terms } = room
   const follower = room.get(leader === 'a' ? 'b' : 'a')
-  room.air.part(leader, follower.host.options.tab)
+  room.network.part(leader, follower.host.options.tab)
   await clock.pass(1_500)
   const added = follower.submit(packCommand({ type: 'add', after: null, text: 'Tent' }))
   await clock.pass(500)
@@ -64,7 +64,7 @@ test('N7: a follower that cannot reach its leader is relayed by a third tab, and
 test('N7: a newcomer that reaches only a follower receives the list', async () => {
   const room = await Room.of('a', 'b', 'c')
   const { leader } = room
-  room.air.part(leader, 'd')
+  room.network.part(leader, 'd')
   await room.open('d')
   await room.machine.clock.pass(5_000)
   expect(room.get('d').replica.agreed.view().name).toBe('Camping')
@@ -78,12 +78,12 @@ test("N7: every tab's edits are agreed when any two of the peer links among five
     const pick = (): string => [...room.clients.keys()][Math.floor(prng.random() * 5)]!
     let count = 0
     for (let round = 0; round < 5; round += 1) {
-      room.air.heal()
+      room.network.heal()
       // With at most two missing links, any two of five tabs still have a third one in common.
       for (const _ of 'xx') {
         const [one, other] = [pick(), pick()]
-        if (prng.random() < 0.5) room.air.part(one, other)
-        else room.air.blockIncoming(one, other)
+        if (prng.random() < 0.5) room.network.part(one, other)
+        else room.network.blockIncoming(one, other)
       }
       await clock.pass(4_000)
       let agreed = 0

@@ -143,5 +143,5 @@ test('a host without fault injection counts a faults frame as unknown and keeps 
   await fixture.pass(1_000)
   expect(fixture.sent.length).toBeGreaterThan(before)
   expect(fixture.term).toBeGreaterThanOrEqual(term)
-  expect(fixture.host.traffic.counts).toMatchObject({ 'frame unknown': 1 })
+  expect(fixture.host.frames.counts).toMatchObject({ 'frame unknown': 1 })
 })

@@ -17,7 +17,7 @@ function header(cut: readonly string[], voters = NODES): string {
     hosted: [{ id: 'a', role: { name: 'leader' } }],
     routes: { peers: peers.map((tab) => ({ tab, hello: hello(tab) })) },
     reports: { of: () => [] },
-    resting: { isResting: false },
+    idle: { isIdle: false },
     cluster: 'one',
   }
   const status = {

@@ -14,7 +14,7 @@ function shown(connected: string, left: string, mesh: { readonly awaitsTabs: boo
     startedAs: () => 0,
   }
   const own = { options: { votes: true }, main: null, hosted: [{ id: 'a', role: { name: 'follower' } }] }
-  const host = { ...own, routes, reports: { of: () => [] }, resting: { isResting: false }, cluster: 'one' }
+  const host = { ...own, routes, reports: { of: () => [] }, idle: { isIdle: false }, cluster: 'one' }
   const voters = ['b', 'c', 'd']
   const majority = voters.filter((node) => connected.includes(node)).length > 1
   const status = { tab: 'a', id: 'a', leader: 'b', voters, learners: ['a', 'e', 'f'], hosted: ['a'], majority }

@@ -12,8 +12,8 @@ const [ELECTION] = SCENARIOS
 async function grown(steps: readonly number[]): Promise<readonly ReturnType<RecordingTranscript['until']>[]> {
   const { practice } = (await findSeed(ELECTION!, 'paper'))!
   const simulation = await PracticeSimulation.begin(withActions(practice, 300, [{ do: 'add', node: 'ben', text: 'Rope' }]))
-  const { crew, from } = simulation.timeline.recording
-  const timeline = new RecordingTimeline({ crew, from, events: [] })
+  const { crew: participants, from } = simulation.timeline.recording
+  const timeline = new RecordingTimeline({ crew: participants, from, events: [] })
   const transcript = new RecordingTranscript(timeline, ELECTION!)
   const read: ReturnType<RecordingTranscript['until']>[] = []
   for (const until of steps) {

@@ -21,19 +21,19 @@
     source: Source
     frame: ClusterFrame
     subject: Subject
-    isMoving: boolean
+    isPlaying: boolean
     /** The scenario asks what happens next, so no receiver's decision is shown. */
     isAsking: boolean
     onselect: (subject: Subject) => void
     onclose: () => void
   }
-  let { source, frame, subject, isMoving, isAsking, onselect, onclose }: Props = $props()
+  let { source, frame, subject, isPlaying, isAsking, onselect, onclose }: Props = $props()
 
   const id = $props.id()
   let root: HTMLElement
   let heading: HTMLElement
 
-  let nameOf = $derived(namesOf(source.timeline.crew, NARRATION))
+  let nameOf = $derived(namesOf(source.timeline.participants, NARRATION))
   let nodeId = $derived('node' in subject ? subject.node : null)
   let node = $derived(nodeIn(frame, nodeId))
   /** Null for a message that is no longer part of the run. The list is then shown instead. */
@@ -83,7 +83,7 @@
     {#if node === null || node.state === 'unknown'}
       <p>{INSPECTOR.unknownNode}</p>
     {:else}
-      <NodeDetails {node} at={frame.at} {nameOf} {isMoving} />
+      <NodeDetails {node} at={frame.at} {nameOf} {isPlaying} />
     {/if}
   {:else if message !== null}
     {#if delivery !== 'notSent'}

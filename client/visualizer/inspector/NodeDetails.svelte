@@ -9,7 +9,7 @@
   import { nodeFields } from './fields.ts'
   import { INSPECTOR } from './texts.ts'
 
-  let { node, at, nameOf, isMoving }: { node: DrawnNode; at: Millis; nameOf: NodeNames; isMoving: boolean } = $props()
+  let { node, at, nameOf, isPlaying }: { node: DrawnNode; at: Millis; nameOf: NodeNames; isPlaying: boolean } = $props()
 
   let followers = $derived(node.role === 'leader' ? (node.progress ?? []) : [])
   /** A follower always has a timer, so without a deadline the recording lacks it. */
@@ -17,7 +17,7 @@
 </script>
 
 {#if node.state === 'gone'}<p>{INSPECTOR.lastKnown}</p>{/if}
-<Fields fields={nodeFields(node, nameOf)} timer={timer === null ? null : { text: timer, isChanging: isMoving }} />
+<Fields fields={nodeFields(node, nameOf)} timer={timer === null ? null : { text: timer, isChanging: isPlaying }} />
 {#if followers.length > 0}
   <table>
     <thead>

@@ -53,12 +53,12 @@ export class TraceCollector {
     this.timeline = new MergedTimeline(room.participantOf, (node) => room.awaitsTabs() && isUnmetMember(host, node))
     this.#legacyReports = new LegacyReports(host)
     // Opening the panel wakes an idle cluster. A panel that stays open does not keep it awake.
-    host.resting.use()
-    this.#stop = host.watching.open((from, seen) => {
+    host.idle.recordActivity()
+    this.#stop = host.trace.open((from, seen) => {
       const peer = host.routes.peer(from)
       if (peer !== null && this.#watches.get(from)?.looking !== this.#watchId(peer)) this.timeline.markDisconnected(from)
       this.timeline.handleReport(from, seen, clock.now())
-      if (this.#isIdle && !host.resting.isIdle) this.#tick()
+      if (this.#isIdle && !host.idle.isIdle) this.#tick()
     })
     this.#tick()
   }
@@ -85,20 +85,20 @@ export class TraceCollector {
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
     this.timeline.tick(now, peers)
     this.#changed(this.timeline)
-    this.#isIdle = this.#host.resting.isIdle
+    this.#isIdle = this.#host.idle.isIdle
     this.#cancelTick()
     this.#cancelTick = this.#clock.wake(now + (this.#isIdle ? IDLE_TICK_MS : TICK_MS), () => this.#tick())
   }
 
   #requestTrace(peer: PeerTab, now: Millis): void {
-    const { cluster, traffic } = this.#host
+    const { cluster, frames } = this.#host
     const looking = this.#watchId(peer)
     const last = this.#watches.get(peer.tab)
     if (cluster === null || (last?.looking === looking && now - last.at < RENEW_MS)) return
     // The link may have gone down and up since the last tick. Reports that are in flight belong to the old watch, and may follow a gap.
     if (last?.looking !== looking) this.timeline.markDisconnected(peer.tab)
     this.#watches.set(peer.tab, { at: now, looking })
-    traffic.send(peer.tab, encodeWatch({ cluster, looking }))
+    frames.send(peer.tab, encodeWatch({ cluster, looking }))
   }
 
   /** Identifies a watch. It changes after any reconnect, however brief, which makes the tab resend its full state. */

@@ -260,10 +260,10 @@ export class MergedTimeline {
     for (const event of events) if ('node' in event) this.#participants.set(event.node, this.#participantOf(event.node))
     this.#unknown = new Set([...this.#participants.keys()].filter(this.#isUnknown))
     // Sorted, so that the nodes have the same positions in every tab's panel.
-    const crew = [...this.#participants.values()].toSorted(
+    const participants = [...this.#participants.values()].toSorted(
       (one, other) => NAME_ORDER.compare(one.name, other.name) || (one.node < other.node ? -1 : 1),
     )
-    this.#timeline = new RecordingTimeline({ crew, from: openingOf(events), events: [] })
+    this.#timeline = new RecordingTimeline({ crew: participants, from: openingOf(events), events: [] })
     this.#append(events)
   }
 

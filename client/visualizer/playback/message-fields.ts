@@ -8,7 +8,7 @@ import type { RecordingTimeline } from './timeline.ts'
 /** The fields in the paper's order. Those that the recording does not hold are left out. */
 export function fieldsOf(timeline: RecordingTimeline, flight: Flight): MessageFields {
   if (flight.fields !== undefined) return flight.fields
-  const fields = summaryFields(flight, timeline.crew)
+  const fields = summaryFields(flight, timeline.participants)
   const sender = stepOf(timeline, flight, 'said')?.after
   const lastIndex = sender === undefined ? null : lastIndexIn(sender.log)
   if (sender === undefined || lastIndex === null) return fields
@@ -30,11 +30,11 @@ function appendFields({ log, commitIndex }: NodeView, prevLogIndex: Index, count
 }
 
 /** The recorded fields, or else those that the summary alone gives. */
-export function summaryFields(message: MessageSummary, crew: readonly Participant[]): MessageFields {
+export function summaryFields(message: MessageSummary, participants: readonly Participant[]): MessageFields {
   if (message.fields !== undefined) return message.fields
   const { type, term, from, yes } = message
   const number = numberInKey(message)
-  const index = number === null ? null : Math.max(0, number - hiddenEntries(crew))
+  const index = number === null ? null : Math.max(0, number - hiddenEntries(participants))
   const preVote = isPreVote(message) && ({ preVote: true } as const)
   switch (type) {
     case 'RequestVote':
@@ -67,6 +67,6 @@ export function numberInKey({ key }: MessageSummary): number | null {
 }
 
 /** A practice saved without fields draws its logs without the three bootstrap entries, but its keys count them. Real ids are random. */
-function hiddenEntries(crew: readonly Participant[]): number {
-  return crew.some(({ node }) => node === 'ana') ? 3 : 0
+function hiddenEntries(participants: readonly Participant[]): number {
+  return participants.some(({ node }) => node === 'ana') ? 3 : 0
 }

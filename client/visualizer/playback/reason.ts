@@ -36,7 +36,7 @@ export function reasonOf(timeline: RecordingTimeline, selected: Flight, at: Mill
   let node = step.before
   for (const message of step.event.heard) {
     const isSelected = nameOf(message) === name
-    const fields = isSelected ? fieldsOf(timeline, flight) : summaryFields(message, timeline.crew)
+    const fields = isSelected ? fieldsOf(timeline, flight) : summaryFields(message, timeline.participants)
     const delivery: Delivery = { timeline, step, message, fields, node }
     const reason = reasonFor(delivery)
     if (isSelected) return reason
@@ -214,7 +214,7 @@ function rejectionReason(delivery: Delivery): Reason {
   if (rejected === undefined) return UNKNOWN
   if (node.progress === undefined) {
     const [probe] = answers(delivery, 'AppendEntries')
-    const probed = probe === undefined ? undefined : summaryFields(probe, timeline.crew).prevLogIndex
+    const probed = probe === undefined ? undefined : summaryFields(probe, timeline.participants).prevLogIndex
     return probed !== undefined && probed < rejected ? { is: 'stepped-back', nextIndex: probed + 1 } : UNKNOWN
   }
   const [was, nextIndex] = [node, step.after].map(({ progress }) => progress?.find((one) => one.node === message.from)?.nextIndex)

@@ -20,7 +20,7 @@ interface SentMessage {
 }
 
 export class RecordingTimeline {
-  readonly crew: readonly Participant[]
+  readonly participants: readonly Participant[]
   #from: ClusterFrame
   #events: Event[] = []
   /** How many events were folded into the first frame. */
@@ -38,8 +38,8 @@ export class RecordingTimeline {
   /** The longest time that any message was in flight. */
   #longest: Millis = LOST_MS
 
-  constructor({ crew, from, events }: Pick<Recording, 'crew' | 'from' | 'events'>) {
-    this.crew = crew
+  constructor({ crew: participants, from, events }: Pick<Recording, 'crew' | 'from' | 'events'>) {
+    this.participants = participants
     this.#from = from
     this.#keyframes = [{ ...from, flights: [] }]
     this.#last = { count: 0, frame: this.#keyframes[0]! }
@@ -76,7 +76,7 @@ export class RecordingTimeline {
 
   /** A snapshot of the recording. It does not include events that are added later. */
   get recording(): Recording {
-    return { version: 1, crew: this.crew, from: this.#from, events: [...this.#events] }
+    return { version: 1, crew: this.participants, from: this.#from, events: [...this.#events] }
   }
 
   /** Adds events. Late ones are inserted in time order, and those from before the first frame are dropped. */
@@ -168,7 +168,7 @@ export class RecordingTimeline {
   /** When a node appears for the first time, sorts the nodes into participant order. */
   #inOrder(frame: ClusterFrame, before: ClusterFrame): ClusterFrame {
     if (frame.nodes.length === before.nodes.length) return frame
-    const placeOf = (id: NodeId): number => this.crew.findIndex(({ node }) => node === id)
+    const placeOf = (id: NodeId): number => this.participants.findIndex(({ node }) => node === id)
     return { ...frame, nodes: frame.nodes.toSorted((a, b) => placeOf(a.id) - placeOf(b.id)) }
   }
 

@@ -17,7 +17,7 @@ import { encodeRecord } from '../../../shared/wire/journal-record.ts'
 import { Cluster } from '../../../shared/sim/cluster.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import { ROOM, type SimPage } from '../../../shared/sim/page.ts'
-import type { Barrier, Station } from '../../../shared/sim/transport.ts'
+import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
 import { Simulation, type Violation } from '../../../shared/sim/simulation.ts'
 import { SETTINGS } from '../../../shared/host/settings.ts'
 import { ORDINARY, type Profile } from '../../../shared/sim/parameters.ts'
@@ -112,7 +112,7 @@ export class PracticeSimulation {
       const clock = page.clock.now()
       this.#record(this.#recorder.handleTransition(transition, clock), now - clock - OPENING_MS)
     })
-    this.#openAll(this.timeline.crew)
+    this.#openAll(this.timeline.participants)
     for (const { at, action } of actions) this.#simulation.at(at + OPENING_MS + AFTERWARDS_MS, () => this.#do(action))
   }
 
@@ -197,14 +197,14 @@ export class PracticeSimulation {
     const { network } = this.#cluster
     switch (action.do) {
       case 'cut': {
-        const [some, others] = [this.#stations(action.some), this.#stations(action.others)]
+        const [some, others] = [this.#endpoints(action.some), this.#endpoints(action.others)]
         return network.block(this.#addFault(null, (from, to) => (some(from) && others(to)) || (others(from) && some(to))))
       }
       case 'mend':
         this.#lose(0)
         return this.#endFaults(() => true)
       case 'slow': {
-        const isSlow = this.#stations([action.node])
+        const isSlow = this.#endpoints([action.node])
         this.#endFaults(({ slow }) => slow === action.node)
         const barrier = this.#addFault(action.node, (from, to) => isSlow(from) || isSlow(to))
         return network.clog(barrier, action.by)
@@ -275,7 +275,7 @@ export class PracticeSimulation {
     this.#cluster.profile = { ...profile, network: { ...profile.network, loss } }
   }
 
-  #stations(nodes: readonly NodeId[]): (station: Station) => boolean {
+  #endpoints(nodes: readonly NodeId[]): (endpoint: Endpoint) => boolean {
     const machines = new Set(nodes.map((node) => this.#machines.get(node)?.index))
     return ({ machine }) => machines.has(machine)
   }

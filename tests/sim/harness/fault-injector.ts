@@ -5,7 +5,7 @@ import { groupOf, isLeaderFault, isNetworkFault, isPageFault } from './fault-sch
 import type { BrowserFault, Fault, LeaderFault, NetworkFault, PageFault } from './fault-schedule.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage, SaveStage, BrowserTab } from '../../../shared/sim/page.ts'
-import type { Barrier, Station } from '../../../shared/sim/transport.ts'
+import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
 
 const STAGES: readonly SaveStage[] = ['asked', 'half', 'landed', 'told']
 
@@ -37,7 +37,7 @@ export class FaultInjector {
     simulation.trace('calm', `for browsers ${spared.map(({ index }) => index + 1).join()} alone`)
     this.#isOver = true
     network.heal()
-    const isSpared = ({ machine }: Station): boolean => spared.some(({ index }) => index === machine)
+    const isSpared = ({ machine }: Endpoint): boolean => spared.some(({ index }) => index === machine)
     network.block((from, to) => isSpared(from) !== isSpared(to))
     for (const machine of spared) this.#heal(machine)
   }
@@ -268,13 +268,13 @@ export class FaultInjector {
   /** Builds a barrier between two groups of tabs or machines, between one page and all others, or between two pages. */
   #barrier(kind: Exclude<NetworkFault, 'signaling'>, fault: Fault): Barrier {
     const [page, other] = [this.#page(fault), this.#page({ ...fault, who: fault.other })]
-    // The barrier is evaluated twice per frame, so each station's side is cached.
-    const sides = new Map<Station, number>()
-    const sideOf = (station: Station): number => {
-      const known = sides.get(station)
+    // The barrier is evaluated twice per frame, so each endpoint's side is cached.
+    const sides = new Map<Endpoint, number>()
+    const sideOf = (endpoint: Endpoint): number => {
+      const known = sides.get(endpoint)
       if (known !== undefined) return known
-      const side = groupOf(fault.who < 0.5 ? station.name : `machine ${station.machine}`, fault)
-      sides.set(station, side)
+      const side = groupOf(fault.who < 0.5 ? endpoint.name : `machine ${endpoint.machine}`, fault)
+      sides.set(endpoint, side)
       return side
     }
     switch (kind) {

@@ -106,7 +106,7 @@ function setVisible(browsers: Browsers, page: SimPage, isVisible: boolean): void
   browsers.simulation.trace(page.name, isVisible ? 'is seen' : 'is hidden')
   page.deliver(() => {
     page.client?.host.announce()
-    if (isVisible) page.client?.host.resting.use()
+    if (isVisible) page.client?.host.idle.recordActivity()
   })
 }
 

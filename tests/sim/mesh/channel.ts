@@ -1,7 +1,7 @@
 /** One end of a simulated data channel: ordered, lossless, and stalled while its network path is cut. */
 import { DIRECT_CAPACITY, DRAINED_BYTES, type Channel, type ChannelEvents, type ChannelSignal } from '../../../shared/mesh/types.ts'
 import type { Millis } from '../../../shared/host/ports.ts'
-import type { Station } from '../../../shared/sim/transport.ts'
+import type { Endpoint } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { fakeSdp, endpointOf } from '../../support/fake-sdp.ts'
 
@@ -9,8 +9,8 @@ export interface ChannelNetwork {
   readonly simulation: Simulation
   /** All channels that are open or still connecting. */
   readonly channels: Set<SimChannel>
-  passes(from: Station, to: Station): boolean
-  delay(from: Station, to: Station): Millis
+  passes(from: Endpoint, to: Endpoint): boolean
+  delay(from: Endpoint, to: Endpoint): Millis
   handshake(): Millis
 }
 
@@ -22,7 +22,7 @@ let count = 0
 
 export class SimChannel implements Channel {
   readonly capacity = DIRECT_CAPACITY
-  readonly station: Station
+  readonly endpoint: Endpoint
   /** Everything sent from now on is lost. */
   isMute = false
   readonly #network: ChannelNetwork
@@ -36,9 +36,9 @@ export class SimChannel implements Channel {
   #bufferedBytes = 0
   #lastAt: Millis = 0
 
-  constructor(network: ChannelNetwork, station: Station, initiator: boolean, events: ChannelEvents) {
+  constructor(network: ChannelNetwork, endpoint: Endpoint, initiator: boolean, events: ChannelEvents) {
     this.#network = network
-    this.station = station
+    this.endpoint = endpoint
     this.#events = events
     network.channels.add(this)
     if (initiator) this.#later(1, () => events.signal({ type: 'offer', sdp: fakeSdp(this.#number) }))
@@ -84,18 +84,20 @@ export class SimChannel implements Channel {
     if (other === null) return
     this.#flush()
     const isCut =
-      !other.station.isAlive || !this.#network.passes(this.station, other.station) || !this.#network.passes(other.station, this.station)
+      !other.endpoint.isAlive ||
+      !this.#network.passes(this.endpoint, other.endpoint) ||
+      !this.#network.passes(other.endpoint, this.endpoint)
     if (!isCut) this.#cutSince = null
     else if (this.#cutSince === null) {
       const since = (this.#cutSince = this.#network.simulation.now)
-      this.#network.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.station.deliver(() => this.#close()))
+      this.#network.simulation.after(ICE.lostAfter, () => this.#cutSince === since && this.endpoint.deliver(() => this.#close()))
     }
   }
 
   /** Connects the two ends, retrying until one of them gives up. */
   #connect(other: SimChannel): void {
-    if (this.#isOver || other.#isOver || !this.station.isAlive || !other.station.isAlive) return
-    const ends = [this.station, other.station] as const
+    if (this.#isOver || other.#isOver || !this.endpoint.isAlive || !other.endpoint.isAlive) return
+    const ends = [this.endpoint, other.endpoint] as const
     if (!this.#network.passes(...ends) || !this.#network.passes(ends[1], ends[0]))
       return void this.#network.simulation.after(CHECK_EVERY, () => this.#connect(other))
     this.#other = other
@@ -105,7 +107,7 @@ export class SimChannel implements Channel {
 
   #enqueue(bytes: number, arrive: () => void): void {
     if (this.isMute) return
-    const at = Math.max(this.#lastAt, this.#network.simulation.now + this.#network.delay(this.station, this.#other!.station))
+    const at = Math.max(this.#lastAt, this.#network.simulation.now + this.#network.delay(this.endpoint, this.#other!.endpoint))
     this.#lastAt = at
     this.#bufferedBytes += bytes
     this.#inFlight.push({ at, bytes, arrive })
@@ -113,22 +115,22 @@ export class SimChannel implements Channel {
   }
 
   #flush(): void {
-    const { station } = this.#other!
+    const { endpoint } = this.#other!
     const before = this.#bufferedBytes
     while (
       this.#inFlight.length > 0 &&
       this.#inFlight[0]!.at <= this.#network.simulation.now &&
-      this.#network.passes(this.station, station)
+      this.#network.passes(this.endpoint, endpoint)
     ) {
       const { bytes, arrive } = this.#inFlight.shift()!
       this.#bufferedBytes -= bytes
-      station.deliver(arrive)
+      endpoint.deliver(arrive)
     }
     if (before > DRAINED_BYTES && this.#bufferedBytes <= DRAINED_BYTES) this.#later(0, () => this.#events.drained())
   }
 
   #later(delay: Millis, notify: () => void): void {
-    this.#network.simulation.after(delay, () => this.station.deliver(() => !this.#isOver && notify()))
+    this.#network.simulation.after(delay, () => this.endpoint.deliver(() => !this.#isOver && notify()))
   }
 
   /** Closes the channel from the browser's side, and notifies its owner. */

@@ -13,7 +13,7 @@ import { LIMITS } from '../../../shared/limits.ts'
 import { Barriers, type OnSent } from '../../../shared/sim/network.ts'
 import type { Prng } from '../../../shared/sim/prng.ts'
 import type { NetworkProfile } from '../../../shared/sim/parameters.ts'
-import type { Barrier, Station, SimulationNetwork } from '../../../shared/sim/transport.ts'
+import type { Barrier, Endpoint, SimulationNetwork } from '../../../shared/sim/transport.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
 import { SimChannel, type ChannelNetwork } from './channel.ts'
 
@@ -24,8 +24,8 @@ const MISSED_AFTER: Millis = 10_000
 const KEY = new Uint8Array(32)
 
 /** A page's attachment to the network. */
-interface Endpoint {
-  readonly station: Station
+interface MeshTab {
+  readonly endpoint: Endpoint
   events: SignalingEvents | null
   near: LocalChannelEvents | null
   isSignaled: boolean
@@ -44,7 +44,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   /** A permanent barrier, which `heal` does not remove. */
   readonly #permanentCut: Barrier
   readonly #topologyRules: TopologyRules
-  readonly #endpoints = new Map<TabId, Endpoint>()
+  readonly #meshTabs = new Map<TabId, MeshTab>()
   readonly #barriers = new Barriers()
   readonly #meshes: Mesh[] = []
   #isUp = true
@@ -64,24 +64,24 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     this.#topologyRules = { others: linkedTabs, supportsSparse: () => true }
   }
 
-  transport(station: Station, clock: Clock): Transport {
-    const endpoint: Endpoint = { station, events: null, near: null, isSignaled: false, newsAt: 0 }
-    this.#endpoints.set(station.tab, endpoint)
+  transport(endpoint: Endpoint, clock: Clock): Transport {
+    const meshTab: MeshTab = { endpoint, events: null, near: null, isSignaled: false, newsAt: 0 }
+    this.#meshTabs.set(endpoint.tab, meshTab)
     const options: MeshOptions = {
-      tab: station.tab,
+      tab: endpoint.tab,
       clock,
-      cipher: new PeerCipher(KEY, station.tab),
+      cipher: new PeerCipher(KEY, endpoint.tab),
       topologyRules: this.#topologyRules,
       isProven: () => true,
       admits: () => false,
-      openLocalChannel: (events) => this.#openLocalChannel(endpoint, events),
-      openChannel: ({ initiator }, events) => new SimChannel(this, station, initiator, events),
-      openSignaling: (events) => this.#connectSignaling(endpoint, events),
+      openLocalChannel: (events) => this.#openLocalChannel(meshTab, events),
+      openChannel: ({ initiator }, events) => new SimChannel(this, endpoint, initiator, events),
+      openSignaling: (events) => this.#connectSignaling(meshTab, events),
     }
     const leaving = (): void => {
-      for (const one of this.channels) if (one.station === station) one.isMute = this.prng.chance(this.#profile().farewellLoss)
+      for (const one of this.channels) if (one.endpoint === endpoint) one.isMute = this.prng.chance(this.#profile().farewellLoss)
     }
-    const mesh = new ObservedMesh(options, station, (tab, message) => this.#reportSent(station, tab, message), leaving)
+    const mesh = new ObservedMesh(options, endpoint, (tab, message) => this.#reportSent(endpoint, tab, message), leaving)
     this.#meshes.push(mesh)
     return mesh
   }
@@ -91,13 +91,13 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     return this.#meshes.reduce((sum, { counts }) => sum + (counts[what] ?? 0), 0)
   }
 
-  #reportSent(from: Station, tab: TabId, message: Uint8Array): void {
-    const to = this.#endpoints.get(tab)
-    if (to !== undefined) this.#sent(from, to.station, message)
+  #reportSent(from: Endpoint, tab: TabId, message: Uint8Array): void {
+    const to = this.#meshTabs.get(tab)
+    if (to !== undefined) this.#sent(from, to.endpoint, message)
   }
 
   updateLinks(): void {
-    for (const endpoint of this.#endpoints.values()) if (!endpoint.station.isAlive) this.#died(endpoint)
+    for (const meshTab of this.#meshTabs.values()) if (!meshTab.endpoint.isAlive) this.#died(meshTab)
     for (const channel of this.channels) channel.update()
   }
 
@@ -124,18 +124,18 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   signaling(isUp: boolean): void {
     if (this.#isUp === isUp) return
     this.#isUp = isUp
-    for (const endpoint of this.#endpoints.values()) {
-      if (isUp) this.#join(endpoint)
-      else if (endpoint.isSignaled) this.#notify(endpoint, (events) => events.down())
-      endpoint.isSignaled = false
+    for (const meshTab of this.#meshTabs.values()) {
+      if (isUp) this.#join(meshTab)
+      else if (meshTab.isSignaled) this.#notify(meshTab, (events) => events.down())
+      meshTab.isSignaled = false
     }
   }
 
-  passes(from: Station, to: Station): boolean {
+  passes(from: Endpoint, to: Endpoint): boolean {
     return !this.#permanentCut(from, to) && this.#barriers.passes(from, to)
   }
 
-  delay(from: Station, to: Station): Millis {
+  delay(from: Endpoint, to: Endpoint): Millis {
     const { delayMin = 0.5, delayMax, spike, spikeMax } = this.#profile()
     const late = this.prng.chance(spike) ? this.prng.between(0, spikeMax) : 0
     return this.prng.between(delayMin, from.machine === to.machine ? 1 : delayMax) + this.#barriers.delay(from, to) + late
@@ -145,70 +145,70 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
     return this.prng.between(...this.#profile().handshake)
   }
 
-  #connectSignaling(endpoint: Endpoint, events: SignalingEvents): SignalingClient {
-    endpoint.events = events
-    this.#join(endpoint)
+  #connectSignaling(meshTab: MeshTab, events: SignalingEvents): SignalingClient {
+    meshTab.events = events
+    this.#join(meshTab)
     return {
       signal: (to, bytes) => {
-        const other = this.#endpoints.get(to)
-        if (!endpoint.isSignaled || other?.isSignaled !== true) return
+        const other = this.#meshTabs.get(to)
+        if (!meshTab.isSignaled || other?.isSignaled !== true) return
         const copy = bytes.slice()
         if (framesIn(copy) !== null) this.byServer++
-        this.#notify(other, (events) => events.signal(endpoint.station.tab, copy))
+        this.#notify(other, (events) => events.signal(meshTab.endpoint.tab, copy))
       },
       retryNow: () => {},
-      close: () => this.#leave(endpoint),
+      close: () => this.#leave(meshTab),
     }
   }
 
-  #join(endpoint: Endpoint): void {
+  #join(meshTab: MeshTab): void {
     this.simulation.after(this.prng.between(...SIGNALING_MS), () => {
-      if (!this.#isUp || endpoint.isSignaled || endpoint.events === null || !endpoint.station.isAlive) return
-      const others = [...this.#endpoints.values()].filter(({ isSignaled }) => isSignaled)
-      endpoint.isSignaled = true
-      this.#notify(endpoint, (events) => events.up({ tabs: others.map(({ station }) => station.tab), ice: [] }))
-      for (const other of others) this.#notify(other, (events) => events.joined(endpoint.station.tab))
+      if (!this.#isUp || meshTab.isSignaled || meshTab.events === null || !meshTab.endpoint.isAlive) return
+      const others = [...this.#meshTabs.values()].filter(({ isSignaled }) => isSignaled)
+      meshTab.isSignaled = true
+      this.#notify(meshTab, (events) => events.up({ tabs: others.map(({ endpoint }) => endpoint.tab), ice: [] }))
+      for (const other of others) this.#notify(other, (events) => events.joined(meshTab.endpoint.tab))
     })
   }
 
   /** Delivers a signaling event to a page, in order. */
-  #notify(endpoint: Endpoint, notify: (events: SignalingEvents) => void): void {
-    endpoint.newsAt = Math.max(endpoint.newsAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
-    this.simulation.at(endpoint.newsAt, () => endpoint.station.deliver(() => notify(endpoint.events!)))
+  #notify(meshTab: MeshTab, notify: (events: SignalingEvents) => void): void {
+    meshTab.newsAt = Math.max(meshTab.newsAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
+    this.simulation.at(meshTab.newsAt, () => meshTab.endpoint.deliver(() => notify(meshTab.events!)))
   }
 
-  #died(endpoint: Endpoint): void {
-    this.#endpoints.delete(endpoint.station.tab)
-    if (endpoint.isSignaled)
-      this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(endpoint))
+  #died(meshTab: MeshTab): void {
+    this.#meshTabs.delete(meshTab.endpoint.tab)
+    if (meshTab.isSignaled)
+      this.simulation.after(this.prng.chance(0.8) ? 0 : this.prng.between(0, MISSED_AFTER), () => this.#leave(meshTab))
   }
 
-  #leave(endpoint: Endpoint): void {
-    if (!endpoint.isSignaled) return
-    endpoint.isSignaled = false
-    for (const other of this.#endpoints.values()) if (other.isSignaled) this.#notify(other, (events) => events.left(endpoint.station.tab))
+  #leave(meshTab: MeshTab): void {
+    if (!meshTab.isSignaled) return
+    meshTab.isSignaled = false
+    for (const other of this.#meshTabs.values()) if (other.isSignaled) this.#notify(other, (events) => events.left(meshTab.endpoint.tab))
   }
 
-  #openLocalChannel(endpoint: Endpoint, events: LocalChannelEvents): LocalChannel {
-    const { tab, machine } = endpoint.station
-    endpoint.near = events
-    const neighbours = (to: TabId | null): readonly Endpoint[] =>
-      [...this.#endpoints.values()].filter(
-        ({ station }) => station.machine === machine && station.tab !== tab && (to ?? station.tab) === station.tab,
+  #openLocalChannel(meshTab: MeshTab, events: LocalChannelEvents): LocalChannel {
+    const { tab, machine } = meshTab.endpoint
+    meshTab.near = events
+    const neighbours = (to: TabId | null): readonly MeshTab[] =>
+      [...this.#meshTabs.values()].filter(
+        ({ endpoint }) => endpoint.machine === machine && endpoint.tab !== tab && (to ?? endpoint.tab) === endpoint.tab,
       )
-    const notify = ({ station, near }: Endpoint, what: (events: LocalChannelEvents) => void): void => {
-      if (near !== null) this.simulation.after(1, () => station.deliver(() => what(near)))
+    const notify = ({ endpoint, near }: MeshTab, what: (events: LocalChannelEvents) => void): void => {
+      if (near !== null) this.simulation.after(1, () => endpoint.deliver(() => what(near)))
     }
     return {
       probe(to) {
         for (const other of neighbours(to)) {
           notify(other, (events) => events.here(tab))
-          if (other.near !== null) notify(endpoint, (events) => events.here(other.station.tab))
+          if (other.near !== null) notify(meshTab, (events) => events.here(other.endpoint.tab))
         }
       },
       send: (to, fragment) => neighbours(to).forEach((other) => notify(other, (events) => events.arrived(tab, fragment))),
       close() {
-        endpoint.near = null
+        meshTab.near = null
       },
     }
   }
@@ -216,19 +216,19 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
 /** A mesh that reports every outgoing message to the checkers. */
 class ObservedMesh extends Mesh {
-  readonly #station: Station
+  readonly #endpoint: Endpoint
   readonly #onSend: (tab: TabId, message: Uint8Array) => void
   readonly #leaving: () => void
 
-  constructor(options: MeshOptions, station: Station, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
+  constructor(options: MeshOptions, endpoint: Endpoint, onSend: (tab: TabId, message: Uint8Array) => void, leaving: () => void) {
     super(options)
-    this.#station = station
+    this.#endpoint = endpoint
     this.#onSend = onSend
     this.#leaving = leaving
   }
 
   override setHello(hello: Uint8Array, canWait?: boolean): void {
-    this.#station.announced.record(hello)
+    this.#endpoint.announced.record(hello)
     super.setHello(hello, canWait)
   }
 

@@ -10,7 +10,7 @@ import { decodeRecord } from '../../../shared/wire/journal-record.ts'
 import { SafetyChecker } from '../../../shared/sim/safety-checker.ts'
 import { SimMachine } from '../../../shared/sim/machine.ts'
 import { Network } from '../../../shared/sim/network.ts'
-import { messagesInFrame, type Station } from '../../../shared/sim/transport.ts'
+import { messagesInFrame, type Endpoint } from '../../../shared/sim/transport.ts'
 import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/sim/page.ts'
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
@@ -221,7 +221,7 @@ export class Browsers implements PageOwner {
 
   #lose(machine: SimMachine): void {
     this.doomed = null
-    const isMuted = (from: Station): boolean => from.machine === machine.index
+    const isMuted = (from: Endpoint): boolean => from.machine === machine.index
     this.network.block(isMuted)
     this.simulation.after(100, () => {
       this.wipe(machine)
@@ -271,7 +271,7 @@ export class Browsers implements PageOwner {
     return this.#invariants.get(this.#clusterOf.get(node) ?? '')
   }
 
-  #sent(from: Station, to: Station, bytes: Uint8Array): void {
+  #sent(from: Endpoint, to: Endpoint, bytes: Uint8Array): void {
     for (const message of messagesInFrame(from, to, bytes)) {
       this.#invariantsOf(message.from)?.sent(message)
       if (this.simulation.isTracing && message.type !== 'AppendEntries' && message.type !== 'AppendEntriesReply')

@@ -10,7 +10,7 @@ import { Network } from '../../../shared/sim/network.ts'
 import { SimPage, type BrowserTab, type PageOwner } from '../../../shared/sim/page.ts'
 import { SimMarkerServer } from '../../../shared/sim/signaling.ts'
 import { Simulation, type Trace } from '../../../shared/sim/simulation.ts'
-import type { Barrier, Station } from '../../../shared/sim/transport.ts'
+import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
 import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
 import type { Outbox } from '../../../shared/supervisor/ports.ts'
@@ -39,7 +39,7 @@ export class LinkBrowsers implements PageOwner {
   /** The texts that were shown as agreed or stored in an outbox, so that they must not be lost. */
   readonly durable = new Set<string>()
   readonly network: PageOwner['network'] = {
-    transport: (station) => this.#networkOf(this.secretOf((station as SimPage).seat)).transport(station),
+    transport: (endpoint) => this.#networkOf(this.secretOf((endpoint as SimPage).seat)).transport(endpoint),
     updateLinks: () => this.#networks.forEach((network) => network.updateLinks()),
   }
   readonly #networks = new Map<string, Network>()
@@ -48,7 +48,7 @@ export class LinkBrowsers implements PageOwner {
   readonly #barriers = new Set<Barrier>()
   readonly #secrets = new Map<BrowserTab, string>()
   /** For each page that knows of a replacement, the number of machines that existed when it learned of it. */
-  readonly #machinesAtReplacement = new Map<Station, number>()
+  readonly #machinesAtReplacement = new Map<Endpoint, number>()
 
   constructor(seed: number, trace: Trace | null = null) {
     this.simulation = new Simulation({ seed, budget: 300_000, trace })
@@ -198,7 +198,7 @@ export class LinkBrowsers implements PageOwner {
     return network
   }
 
-  #sent(from: Station, to: Station, frame: Uint8Array): void {
+  #sent(from: Endpoint, to: Endpoint, frame: Uint8Array): void {
     this.#checkForSecrets(frame, `a frame of ${from.name}`)
     const known = this.#machinesAtReplacement.get(from)
     if (known !== undefined && (to.machine >= known || this.machines[to.machine]!.storage.journals.size === 0))

@@ -8,7 +8,7 @@ import type { Prng } from '../../../shared/sim/prng.ts'
 import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { Storage } from '../../../shared/sim/storage.ts'
-import type { Station } from '../../../shared/sim/transport.ts'
+import type { Endpoint } from '../../../shared/sim/transport.ts'
 import { KeepClient } from './keep-client.ts'
 import { SimKeeper } from './keeper.ts'
 
@@ -99,7 +99,7 @@ export class Deployment extends CheckedBrowsers {
   isolate(machines: readonly SimMachine[]): () => void {
     const inside = new Set(machines.map(({ index }) => index))
     const names = [...inside].map((index) => index + 1).join()
-    const barrier = (from: Station, to: Station): boolean => inside.has(from.machine) !== inside.has(to.machine)
+    const barrier = (from: Endpoint, to: Endpoint): boolean => inside.has(from.machine) !== inside.has(to.machine)
     this.simulation.trace('network', `cuts off machines ${names}`)
     this.network.block(barrier)
     this.#partitions.add(inside)

@@ -159,7 +159,7 @@ export class RoomBrowsers extends Browsers {
   #compareStates(): void {
     const members = this.pages.flatMap((page): readonly ActiveMember[] => {
       const client = this.clientOf(page)
-      if (client === null || client.isMoving || page.isFrozen) return []
+      if (client === null || client.isSwitching || page.isFrozen) return []
       const { cluster, main, routes } = client.host
       return [{ page, cluster, replica: client.replica, peers: routes.peers.map(({ tab }) => tab), hasLeader: hasKnownLeader(main) }]
     })

@@ -72,8 +72,8 @@ class TodoBrowsers extends Browsers {
     super.changed(page, nodes)
     for (const node of nodes) this.#watchParts(page, node)
     const client = this.clients.get(page)?.client
-    if (client === undefined || client.isMoving || client.replica.lastApplied === 0) return
-    const { value } = client.replica.completing.applied()
+    if (client === undefined || client.isSwitching || client.replica.lastApplied === 0) return
+    const { value } = client.replica.leaderExecution.applied()
     if (this.#checked.has(value)) return
     this.#checked.add(value)
     const flaw = flawOf(value[0] as Todos, value[2])
@@ -153,7 +153,7 @@ async function checkFinalState(browsers: TodoBrowsers): Promise<void> {
   for (const machine of machines) if (machine.pages.length === 0) browsers.open(machine, machine.tabs[0])
   const clients = () => browsers.pages.map((page) => browsers.clients.get(page)?.client)
   const isDone = (): boolean =>
-    clients().every((client) => client?.proposals.count === 0 && client.replica.completing.applied().value[2] === 2) &&
+    clients().every((client) => client?.proposals.count === 0 && client.replica.leaderExecution.applied().value[2] === 2) &&
     new Set(clients().map((client) => client!.replica.lastApplied)).size === 1
   const end = simulation.now + SETTLE_MS
   while (simulation.violation === null && !isDone() && simulation.now < end) {

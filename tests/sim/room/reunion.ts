@@ -49,9 +49,9 @@ function describe(browsers: RoomBrowsers): string {
   const lines = browsers.pages.map((page) => {
     const client = browsers.clientOf(page)
     if (client === null) return `${page.name} is loading`
-    const { host, replica, status, proposals, isMoving, isReconciled: areCopiesIn } = client
+    const { host, replica, status, proposals, isSwitching, isReconciled: areCopiesIn } = client
     const pending = proposals.pending().map(({ session, seq }) => `${session}.${seq}`)
-    const facts = { cluster: host.cluster, leader: status.leader, applied: replica.lastApplied, isMoving, areCopiesIn, pending }
+    const facts = { cluster: host.cluster, leader: status.leader, applied: replica.lastApplied, isSwitching, areCopiesIn, pending }
     return `${page.name} ${client.phase.at} ${JSON.stringify(facts)}`
   })
   return lines.join('\n')

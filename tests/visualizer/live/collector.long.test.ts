@@ -189,7 +189,7 @@ test('elections that a tab reports again, as after a reconnect, are narrated onl
   const before = narrated(collector)
   expect(before.join()).toContain('It leads term')
   for (const { client } of tabs.pages.filter((page) => page !== viewer)) {
-    const close = client!.host.watching.open((from, seen) => {
+    const close = client!.host.trace.open((from, seen) => {
       const read = decodeSeen(encodeSeen(seen))
       if (read.ok && seen.of === 'past') collector.timeline.handleReport(from, read.value, viewer.clock.now())
     })
@@ -216,7 +216,7 @@ test('tabs stop sending trace reports after the panel is closed', async () => {
 
 test('K8: opening a panel wakes an idle cluster, which goes idle again with the panel open, and later edits still appear', async () => {
   const tabs = await SimTabs.open(1, 3, 'one and another', 10_000)
-  const areIdle = (): boolean => tabs.pages.every((page) => page.client!.host.resting.isIdle)
+  const areIdle = (): boolean => tabs.pages.every((page) => page.client!.host.idle.isIdle)
   const [page, other] = tabs.pages
   await tabs.pass(20_000)
   expect(areIdle()).toBe(true)

@@ -38,8 +38,8 @@ async function recorded(
   const others = PARTICIPANTS.map(({ node }) => node).filter((node) => node !== leader)
   const actions = actionsOf(leader, others).map((one) => ({ ...one, at: at + one.at }))
   const recording = await recordPractice({ ...practice, actions }, at + until)
-  const crew = [leader, ...others].map((node, nth) => ({ ...PARTICIPANTS[nth]!, node }))
-  return { recording: { ...recording, crew }, at }
+  const participants = [leader, ...others].map((node, nth) => ({ ...PARTICIPANTS[nth]!, node }))
+  return { recording: { ...recording, crew: participants }, at }
 }
 
 async function narrateScenario(...scenario: Parameters<typeof recorded>): Promise<readonly Sentence[]> {
