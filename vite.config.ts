@@ -4,8 +4,6 @@ import { relative } from 'node:path'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { defineConfig } from 'vitest/config'
 import { compressed } from './scripts/compressed.ts'
-import { minifyChunks } from './scripts/minify/plugin.ts'
-import { trimLibraries } from './scripts/minify/trim-libraries.ts'
 import { preload } from './scripts/preload.ts'
 import { serviceWorker } from './scripts/service-worker.ts'
 import { simplePeer } from './scripts/simple-peer.ts'
@@ -58,7 +56,7 @@ export default defineConfig({
   root: 'client',
   // Relative URLs, because a proxy may serve the page under any path.
   base: './',
-  plugins: [svelte({ configFile: false }), preload(), simplePeer(), trimLibraries(), minifyChunks(), serviceWorker(), compressed()],
+  plugins: [svelte({ configFile: false }), preload(), simplePeer(), serviceWorker(), compressed()],
   build: {
     outDir: '../dist',
     emptyOutDir: true,

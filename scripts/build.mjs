@@ -14,7 +14,6 @@ const EXAMPLES = readdirSync(join(ROOT, 'examples'), { withFileTypes: true })
 const SOURCES = [
   'scripts/build.mjs',
   'scripts/compressed.ts',
-  'scripts/minify',
   'scripts/preload.ts',
   'scripts/room.config.ts',
   'scripts/service-worker.ts',

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
 /**
@@ -75,14 +76,17 @@ const PREFIX = '\0simple-peer/'
 
 /** A Vite plugin that shrinks simple-peer: it replaces Node's streams, buffers and debug output, and empties unused methods. */
 export function simplePeer(): Plugin {
-  const parts: Pick<Plugin, 'name' | 'resolveId' | 'load' | 'transform'> = {
+  const parts: Pick<Plugin, 'name' | 'resolveId' | 'load'> = {
     name: 'simple-peer',
     resolveId: {
       order: 'pre',
       handler: (source, importer) => (source in PARTS && MAIN_FILE.test(importer ?? '') ? `${PREFIX}${source}` : null),
     },
-    load: (id) => (id.startsWith(PREFIX) ? PARTS[id.slice(PREFIX.length)] : null),
-    transform: (source, id) => (MAIN_FILE.test(id) ? asModule(withoutUnusedCode(source)) : null),
+    // Not a `transform`, so that the source map shows the code that runs.
+    load(id) {
+      if (id.startsWith(PREFIX)) return PARTS[id.slice(PREFIX.length)]
+      return MAIN_FILE.test(id) ? asModule(withoutUnusedCode(readFileSync(id, 'utf8'))) : null
+    },
   }
   // The development server bundles packages by itself.
   return { ...parts, enforce: 'pre', config: () => ({ optimizeDeps: { rolldownOptions: { plugins: [parts] } } }) }

@@ -3,7 +3,7 @@
  * and no spelling of a path can reach another file. (`sirv` opens a file on each request, and crashes the server if it is gone.)
  */
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { extname, join, relative, sep } from 'node:path'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
@@ -21,11 +21,18 @@ interface Asset {
   readonly scripts?: string
 }
 
-/** Serves the room library (`room.js`) from `dist`. */
+/** Serves the room library (`room.js`) from `dist`, and its source map unless a deployment has left that out. */
 export function readLibrary(dist: string): Site {
   const file = join(dist, ROOM)
-  const asset = readAsset(readFileSync(file), ROOM, statSync(file + BROTLI, { throwIfNoEntry: false }) === undefined ? null : file + BROTLI)
-  return { serve: (request, response) => serveAsset(request, response, asset) }
+  const library = readAsset(readFileSync(file), ROOM, existsSync(file + BROTLI) ? file + BROTLI : null)
+  const map = existsSync(file + MAP) ? readAsset(readFileSync(file + MAP), ROOM + MAP, null) : null
+  return {
+    serve(request, response) {
+      const asset = pathOf(request).endsWith(MAP) ? map : library
+      if (asset === null) end(response, 404, 'Not found')
+      else serveAsset(request, response, asset)
+    },
+  }
 }
 
 export interface Site {
@@ -48,6 +55,8 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 /** The library for rooms. Pages of other origins may import it. */
 const ROOM = '/room.js'
+/** Source maps are served uncompressed: only debuggers load them, and compressing one would slow down every start. */
+const MAP = '.map'
 const CORS_HEADERS = { 'access-control-allow-origin': '*' }
 /** After a move to another domain, the service worker at the old address follows the redirect and looks for this header. */
 const PAGE_HEADERS = { ...CORS_HEADERS, 'access-control-expose-headers': 'flotilla' }
@@ -56,6 +65,7 @@ const WORKER = '/service-worker.js'
 const WORKER_HEADERS = { 'content-security-policy': `default-src 'self'; connect-src *` }
 const EXTRA_HEADERS: Readonly<Record<string, Asset['headers']>> = {
   [ROOM]: CORS_HEADERS,
+  [ROOM + MAP]: CORS_HEADERS,
   '/index.html': PAGE_HEADERS,
   [WORKER]: WORKER_HEADERS,
 }
@@ -177,7 +187,7 @@ function readAsset(body: Buffer, path: string, compressed: string | null): Asset
   const cache = HASHED.test(path) ? 'public, max-age=31536000, immutable' : 'no-cache'
   return {
     body,
-    encoded: COMPRESSED.test(type) ? encodings(body, compressed) : {},
+    encoded: COMPRESSED.test(type) && !path.endsWith(MAP) ? encodings(body, compressed) : {},
     hash: createHash('sha256').update(body).digest('base64url').slice(0, 22),
     headers: { 'content-type': type, 'cache-control': cache, vary: 'accept-encoding', ...EXTRA_HEADERS[path] },
     ...(path.endsWith('.html') && { scripts: inlineScriptPolicy(body.toString('utf8')) }),

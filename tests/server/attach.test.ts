@@ -30,6 +30,7 @@ test('attached signaling and the app each serve only their own paths, and the ap
   await new Promise<void>((resolve) => http.listen(0, '127.0.0.1', resolve))
   const url = `http://127.0.0.1:${(http.address() as AddressInfo).port}`
   try {
+    expect(await (await fetch(`${url}/flotilla/room.js.map`)).json()).toMatchObject({ version: 3, file: 'room.js' })
     const library = await fetch(`${url}/flotilla/room.js`)
     expect([library.status, library.headers.get('content-type'), library.headers.get('access-control-allow-origin')]).toEqual([
       200,
