@@ -21,7 +21,7 @@ export interface ClusterView {
    * `agree`: a leader is connected. `choosing`: there is none yet, but a majority is connected. `too-few`: no majority is connected.
    * `alone`: this tab is the whole cluster. Changes at once; the page adds delays.
    */
-  readonly mood: 'agree' | 'choosing' | 'too-few' | 'alone'
+  readonly health: 'agree' | 'choosing' | 'too-few' | 'alone'
   /** True if the cluster is idle: no tab is in use, so the leader sends a heartbeat only every five seconds. */
   readonly rests?: boolean
 }

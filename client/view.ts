@@ -99,14 +99,14 @@ export interface View {
   /** Null if the signaling server keeps no lists. */
   readonly onServer: ServerCopy | null
   /** Null if this build cannot force a new cluster. */
-  readonly goingOn: RecoveryView | null
+  readonly recovery: RecoveryView | null
   /** Absent if the list is not here and its link still works. */
   readonly replacement?: Replacement | undefined
   /** Oldest first. The page shows the last one, and sends `{ do: 'dismiss-toast' }` when it times out. */
   readonly toasts: readonly Toast[]
   readonly returned: readonly ReturnedText[]
   /** The last 50 changes by others, oldest first, with increasing numbers. The page announces each once. */
-  readonly news: readonly ActivityEntry[]
+  readonly activity: readonly ActivityEntry[]
   readonly can: {
     /** False while the list is `looking`, `waiting`, `copying` or `stopped`. True without a majority, because edits then stay pending. */
     readonly edit: boolean
@@ -149,7 +149,7 @@ export interface Item {
   readonly done: boolean
   /** Set for a heading. Its section is the items up to the next heading. It is never done or taken, and does not count as an item. */
   readonly heading?: true
-  readonly standing: ItemStatus
+  readonly status: ItemStatus
   /** The user's text that `by` (null if unknown) overwrote without having seen it. Set until `use-other` or `keep-this`. */
   readonly other?: { readonly text: string; readonly by: Person | null }
   /** Absent if the item is not taken. */
@@ -497,7 +497,7 @@ export interface Add extends Additions {
   /** Adds below the most recently added items, which the UI has not rendered yet. */
   readonly follows?: boolean
   /** The text of the field into which a list was pasted, now part of the items. Undo returns it to the field. */
-  readonly stood?: string
+  readonly textBeforePaste?: string
 }
 
 /** A field's text from before a paste, returned to the field by Undo. The numbers increase. */

@@ -252,7 +252,7 @@ export const ar: Texts = {
     somebodyOutOfReach: ['شخص ما', ' خارج نطاق الاتصال'],
     nobodyInSight: ['لا أحد', ' متصل'],
     areHere: (names) => ['متصل الآن:', ` ${names}`],
-    label: (words) => `المجموعة: ${words}`,
+    label: (text) => `المجموعة: ${text}`,
     rests: 'المجموعة خاملة حتى تُستخدم القائمة.',
     notInYet: 'هذا التبويب ليس في المجموعة بعد.',
     thisTab: (role, term, isCutOff) =>
@@ -422,7 +422,7 @@ export const ar: Texts = {
     failed: 'تعذّر حفظ الإجابة في هذا المتصفح. يمكن إعادة المحاولة.',
   },
 
-  goingOn: {
+  recovery: {
     yes: 'متابعة',
     no: 'انتظار',
     look: 'مراجعة',
@@ -662,7 +662,7 @@ export const ar: Texts = {
       return `منذ ${since}: ${people.map(({ who, did }) => `${list(did.map(describe), 'and')} (${who ?? 'شخص ما'})`).join('، ')}`
     },
     changes: (since, n, names) => `منذ ${since}: ${changes(n)}${names === '' ? '' : ` (${names})`}`,
-    says: (who, did, what) => `${who ?? 'أنت'}: ${VERBAL_NOUNS[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
+    announcement: (who, did, what) => `${who ?? 'أنت'}: ${VERBAL_NOUNS[did]} ${did === 'renamed' ? `القائمة إلى ${what}` : what}.`,
     theList: 'القائمة',
     editsAgreed: (edits) => `تم تأكيد ${ofChanges(edits)}.`,
   },

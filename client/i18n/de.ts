@@ -13,7 +13,7 @@ const tabs = (n: number): string => plural(n, { one: '1 Tab', other: `${number(n
 const ofTabs = (there: number, n: number, hasOthers = false): string =>
   `${number(there)} von ${number(n)} ${hasOthers ? plural(n, { one: 'stimmberechtigten Tab', other: 'stimmberechtigten Tabs' }) : plural(n, { one: 'Tab', other: 'Tabs' })}`
 
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 /** "Bens", "Hans’" */
 const genitive = (name: string): string => (/[sßxz]\W*$/i.test(name) ? `${name}’` : `${name}s`)
 
@@ -242,7 +242,7 @@ export const de: Texts = {
     somebodyOutOfReach: ['Jemand', ' ist nicht erreichbar'],
     nobodyInSight: ['Niemand', ' sonst ist da'],
     areHere: (names, people) => [names, people === 1 ? ' ist da' : ' sind da'],
-    label: (words) => `Cluster: ${words}`,
+    label: (text) => `Cluster: ${text}`,
     rests: 'Der Cluster ruht, bis jemand die Liste benutzt.',
     notInYet: 'Dieser Tab ist noch nicht im Cluster.',
     thisTab: (role, term, isCutOff) =>
@@ -419,7 +419,7 @@ export const de: Texts = {
     failed: 'Deine Antwort ließ sich in diesem Browser nicht speichern. Versuche es noch einmal.',
   },
 
-  goingOn: {
+  recovery: {
     yes: 'Weitermachen',
     no: 'Warten',
     look: 'Ansehen',
@@ -674,7 +674,7 @@ export const de: Texts = {
       return `Seit ${since}: ${people.map(({ who, did }) => `${who ?? 'jemand'} hat ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Seit ${since}: ${changes(n)}${names === '' ? '' : ` von ${names}`}`,
-    says: (who, did, what) =>
+    announcement: (who, did, what) =>
       `${who === null ? 'Du hast' : `${who} hat`} ${did === 'renamed' ? `die Liste in ${what}` : what} ${DID[did]}.`,
     theList: 'die Liste',
     editsAgreed: (edits) => `${changes(edits)} bestätigt.`,

@@ -19,7 +19,7 @@ const plural = (n: number, one: string): string => `${number(n)} ${one}${n === 1
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 const spellOut = (n: number): string => NUMBER_WORDS[n] ?? String(n)
-const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 const pronoun = (isOne: boolean): string => (isOne ? 'it' : 'them')
 
 const VERBS = {
@@ -258,7 +258,7 @@ export const en = {
     somebodyOutOfReach: pair('Somebody', ' is unreachable'),
     nobodyInSight: pair('Nobody', ' else is here'),
     areHere: (names: string, people: number) => pair(names, people === 1 ? ' is here' : ' are here'),
-    label: (words: string) => `Cluster: ${words}`,
+    label: (text: string) => `Cluster: ${text}`,
     rests: 'The cluster is idle until somebody uses the list.',
     notInYet: 'This tab is not in the cluster yet.',
     /** `isCutOff`: this tab is not connected to a majority. */
@@ -445,7 +445,7 @@ export const en = {
     failed: 'Your answer could not be stored in this browser. Try again.',
   },
 
-  goingOn: {
+  recovery: {
     yes: 'Go on',
     no: 'Wait',
     look: 'Review',
@@ -717,9 +717,9 @@ export const en = {
     changes: (since: string, changes: number, names: string) =>
       `Since ${since}: ${plural(changes, 'change')}${names === '' ? '' : ` by ${names}`}`,
     /** Screen reader announcement. A null `who` is the current user in another tab. `what`: the item's text, or a count of items. */
-    says: (who: string | null, did: Verb, what: string) =>
+    announcement: (who: string | null, did: Verb, what: string) =>
       `${who ?? 'You'} ${did === 'renamed' ? 'renamed the list to' : VERBS[did]} ${what}.`,
-    /** The `what` of `says` for a change to the whole list. */
+    /** The `what` of `announcement` for a change to the whole list. */
     theList: 'the list',
     editsAgreed: (edits: number) => `${plural(edits, 'edit')} agreed.`,
   },

@@ -13,7 +13,7 @@ const tabs = (n: number): string => plural(n, { one: '1 pestaña', other: `${num
 const ofTabs = (there: number, n: number, hasOthers = false): string =>
   `${number(there)} de ${hasOthers ? plural(n, { one: '1 pestaña con voto', other: `${number(n)} pestañas con voto` }) : tabs(n)}`
 
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 const DEVICES: Readonly<Record<string, string>> = {
   phone: 'el teléfono',
@@ -239,7 +239,7 @@ export const es: Texts = {
     somebodyOutOfReach: ['Alguien', ' no está accesible'],
     nobodyInSight: ['Nadie', ' más está aquí'],
     areHere: (names, people) => [names, people === 1 ? ' está aquí' : ' están aquí'],
-    label: (words) => `Clúster: ${words}`,
+    label: (text) => `Clúster: ${text}`,
     rests: 'El clúster está inactivo hasta que alguien use la lista.',
     notInYet: 'Esta pestaña aún no está en el clúster.',
     thisTab: (role, term, isCutOff) =>
@@ -416,7 +416,7 @@ export const es: Texts = {
     failed: 'No se pudo guardar tu respuesta en este navegador. Vuelve a intentarlo.',
   },
 
-  goingOn: {
+  recovery: {
     yes: 'Continuar',
     no: 'Esperar',
     look: 'Ver',
@@ -668,7 +668,8 @@ export const es: Texts = {
       return `Desde ${since}: ${people.map(({ who, did }) => `${who ?? 'alguien'} ha ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Desde ${since}: ${changes(n)}${names === '' ? '' : ` de ${names}`}`,
-    says: (who, did, what) => `${who === null ? 'Has' : `${who} ha`} ${DID[did]} ${did === 'renamed' ? `la lista: ${what}` : what}.`,
+    announcement: (who, did, what) =>
+      `${who === null ? 'Has' : `${who} ha`} ${DID[did]} ${did === 'renamed' ? `la lista: ${what}` : what}.`,
     theList: 'la lista',
     editsAgreed: (edits) => plural(edits, { one: '1 cambio confirmado.', other: `${number(edits)} cambios confirmados.` }),
   },

@@ -13,7 +13,7 @@ const voters = (n: number): string => plural(n, { one: `${number(n)} onglet vota
 /** "3 onglets sur 5" */
 const ofTabs = (there: number, n: number, hasOthers = false): string => `${(hasOthers ? voters : tabs)(there)} sur ${number(n)}`
 
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1)
+const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 /** "de Ben", "d’Ana" */
 const of = (name: string): string => (/^\W*[aeiouyàâäéèêëîïôöùûü]/i.test(name) ? `d’${name}` : `de ${name}`)
 
@@ -241,7 +241,7 @@ export const fr: Texts = {
     somebodyOutOfReach: ['Quelqu’un', ' est injoignable'],
     nobodyInSight: ['Personne', ' d’autre n’est là'],
     areHere: (names, people) => [names, people === 1 ? ' est là' : ' sont là'],
-    label: (words) => `Cluster : ${words}`,
+    label: (text) => `Cluster : ${text}`,
     rests: 'Le cluster est inactif jusqu’à ce que quelqu’un utilise la liste.',
     notInYet: 'Cet onglet n’est pas encore dans le cluster.',
     thisTab: (role, term, isCutOff) =>
@@ -418,7 +418,7 @@ export const fr: Texts = {
     failed: 'Votre réponse n’a pas pu être enregistrée dans ce navigateur. Réessayez.',
   },
 
-  goingOn: {
+  recovery: {
     yes: 'Continuer',
     no: 'Attendre',
     look: 'Voir',
@@ -679,7 +679,8 @@ export const fr: Texts = {
       return `Depuis ${since} : ${people.map(({ who, did }) => `${who ?? 'quelqu’un'} a ${list(did.map(describe), 'and')}`).join(', ')}`
     },
     changes: (since, n, names) => `Depuis ${since} : ${changes(n)}${names === '' ? '' : ` par ${names}`}`,
-    says: (who, did, what) => `${who === null ? 'Vous avez' : `${who} a`} ${DID[did]} ${did === 'renamed' ? `la liste : ${what}` : what}.`,
+    announcement: (who, did, what) =>
+      `${who === null ? 'Vous avez' : `${who} a`} ${DID[did]} ${did === 'renamed' ? `la liste : ${what}` : what}.`,
     theList: 'la liste',
     editsAgreed: (edits) =>
       plural(edits, { one: `${number(edits)} modification confirmée.`, other: `${number(edits)} modifications confirmées.` }),

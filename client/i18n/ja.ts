@@ -226,7 +226,7 @@ export const ja: Texts = {
     somebodyOutOfReach: ['相手', 'につながりません'],
     nobodyInSight: ['誰も', '見つかりません'],
     areHere: (names) => [names, 'がいます'],
-    label: (words) => `クラスター：${words}`,
+    label: (text) => `クラスター：${text}`,
     rests: '誰かがリストを使うまで、クラスターは休止しています。',
     notInYet: 'このタブはまだクラスターに入っていません。',
     thisTab: (role, term, isCutOff) =>
@@ -397,7 +397,7 @@ export const ja: Texts = {
     failed: '回答をこのブラウザに保存できませんでした。もう一度お試しください。',
   },
 
-  goingOn: {
+  recovery: {
     yes: '続ける',
     no: '待つ',
     look: '確認',
@@ -639,7 +639,7 @@ export const ja: Texts = {
       return `${since}から：${people.map(({ who, did }) => `${who ?? '誰か'}が${list(did.map(describe), 'and')}`).join('、')}`
     },
     changes: (since, n, names) => `${since}から：${names === '' ? '' : `${names}による`}${number(n)}件の変更`,
-    says: (who, did, what) =>
+    announcement: (who, did, what) =>
       `${who ?? 'あなた'}が${did === 'renamed' ? `リストの名前を「${what}」に変更` : `${what}を${DID[did]}`}しました。`,
     theList: 'リスト',
     editsAgreed: (edits) => `${number(edits)}件の変更が確定しました。`,

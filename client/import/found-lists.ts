@@ -83,7 +83,7 @@ export function reportExcluded(source: ParsedFile, report: ReportUnread): void {
 function looksLikeNotes(name: string, table: Table): boolean {
   if (table.likelyBoxes !== null) return false
   const title = table.linesOf(table.likely)[0]?.text ?? ''
-  const isNamedSo = [name, title].some((words) => NOTES_NAME.test(bareName(words.trim())))
+  const isNamedSo = [name, title].some((text) => NOTES_NAME.test(bareName(text.trim())))
   return table.hasItemHeader ? isNamedSo && table.isProse : isNamedSo || table.isProse
 }
 

@@ -51,7 +51,7 @@ const FORMATS: readonly (readonly [RegExp, string | ((all: string, content: stri
 
 interface MarkdownPart {
   readonly lines: string[]
-  readonly is: 'entries' | 'heading' | 'words'
+  readonly is: 'entries' | 'heading' | 'prose'
   /** Heading level; 0 for other parts. */
   readonly level: number
 }
@@ -155,12 +155,12 @@ function listOf(parts: readonly MarkdownPart[], { plain = (text) => text, hasTit
   const first = parts.findIndex(({ is }) => is === 'entries')
   const read = parts.map((part, at) => itemsIn(part, plain, at === title))
   // A line such as "Dairy:" directly above entries. A single one above the first entries only introduces the list.
-  const labels = new Set(parts.flatMap(({ is }, at) => (is === 'words' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])))
+  const labels = new Set(parts.flatMap(({ is }, at) => (is === 'prose' && parts[at + 1]?.is === 'entries' ? (read[at]!.at(-1) ?? []) : [])))
   const hasLabels = [...labels].filter(({ heading }) => heading).length > 1
   const isExcluded = (item: NewItem, at: number): boolean => {
-    if (parts[at]!.is === 'words') return first >= 0 && !(item.heading === true && labels.has(item) && (hasLabels || at > first))
+    if (parts[at]!.is === 'prose') return first >= 0 && !(item.heading === true && labels.has(item) && (hasLabels || at > first))
     // A heading above nothing but prose belongs to that prose.
-    const isAboveProse = parts[at + 1]?.is === 'words' && parts[at + 2]?.is !== 'entries'
+    const isAboveProse = parts[at + 1]?.is === 'prose' && parts[at + 2]?.is !== 'entries'
     return parts[at]!.is === 'heading' && first >= 0 && (at === title || isAboveProse)
   }
   return {
@@ -171,10 +171,10 @@ function listOf(parts: readonly MarkdownPart[], { plain = (text) => text, hasTit
 
 /** Index of the heading that names the list, or -1. It is above all entries, and is not the first of several sections of its level. */
 function titleIn(parts: readonly MarkdownPart[]): number {
-  const at = parts.findIndex(({ is }) => is !== 'words')
+  const at = parts.findIndex(({ is }) => is !== 'prose')
   if (parts[at]?.is !== 'heading') return -1
   const { level } = parts[at]
-  const [next, ...later] = parts.slice(at + 1).filter(({ is }) => is !== 'words')
+  const [next, ...later] = parts.slice(at + 1).filter(({ is }) => is !== 'prose')
   return level > 1 && next?.is === 'entries' && later.some((part) => part.is === 'heading' && part.level <= level) ? -1 : at
 }
 
@@ -184,11 +184,11 @@ function partsOf(lines: readonly string[]): readonly MarkdownPart[] {
   for (const line of lines) {
     const last = parts.at(-1)
     const heading = HEADING.exec(line)
-    const is = heading !== null ? 'heading' : !isList || isEntry(line) ? 'entries' : 'words'
+    const is = heading !== null ? 'heading' : !isList || isEntry(line) ? 'entries' : 'prose'
     // An indented line below an entry continues that entry.
-    if (is === 'words' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
+    if (is === 'prose' && last?.is === 'entries' && /^\s{2,}\S/.test(line)) last.lines.push(last.lines.pop()! + BREAK + line.trim())
     else if (is !== 'heading' && last?.is === is) last.lines.push(line)
-    else if (is !== 'words' || line.trim() !== '') parts.push({ lines: [line], is, level: heading?.[1]?.length ?? 0 })
+    else if (is !== 'prose' || line.trim() !== '') parts.push({ lines: [line], is, level: heading?.[1]?.length ?? 0 })
   }
   return parts
 }

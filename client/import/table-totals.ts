@@ -36,8 +36,8 @@ export function isTotalRow(row: readonly string[]): boolean {
 }
 
 export function isTotalLabel(cell: string): boolean {
-  const words = wordsOf(cell)
-  return SUBTOTAL_WORD.test(words) || (TOTAL_WORD.test(words) && QUALIFIERS.test(subjectOf(words)))
+  const text = wordsOf(cell)
+  return SUBTOTAL_WORD.test(text) || (TOTAL_WORD.test(text) && QUALIFIERS.test(subjectOf(text)))
 }
 
 /** Whether a row that is taken as an item may be a total too, because its small count happens to be the sum of those above. */
@@ -74,10 +74,10 @@ class RunningSums {
   }
 
   isSummedBy(row: readonly string[], label: string, chanceSumMax: number): boolean {
-    const words = wordsOf(label)
-    if (!TOTAL_WORD.test(words)) return false
+    const text = wordsOf(label)
+    if (!TOTAL_WORD.test(text)) return false
     if (/[:：]$/.test(label) || row.some((cell) => /^=\p{L}+\(\$?[A-Z]+\$?\d+:/u.test(cell))) return true
-    const subject = subjectOf(words)
+    const subject = subjectOf(text)
     if (row.some((cell) => cell !== label && isText(cell) && cell.toLowerCase() !== subject)) return false
     const amounts = row.flatMap((cell, column) => (isNumber(cell) ? [{ amount: amountOf(cell), sum: this.#sums[column] ?? 0 }] : []))
     const sums = amounts.filter(({ amount, sum }) => sum > 0 && Math.abs(amount - sum) < 0.005)
@@ -99,7 +99,7 @@ function wordsOf(label: string): string {
 }
 
 /** What a label says besides "total". */
-const subjectOf = (words: string): string => words.replace(TOTAL_WORD, '').trim()
+const subjectOf = (text: string): string => text.replace(TOTAL_WORD, '').trim()
 
 /** Reads both "1,234.50" and "1.234,50": a separator before three digits groups thousands. */
 function amountOf(cell: string): number {

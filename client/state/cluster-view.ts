@@ -81,7 +81,7 @@ export function clusterViewOf(open: Open, status: Status, people: People, me: Kn
     iceProblem: open.iceProblem(),
     sending: status.pending,
     rests: isIdle(open.client),
-    mood: moodOf(status, voters.length + learners.length === 1 && peers.length === 0),
+    health: healthOf(status, voters.length + learners.length === 1 && peers.length === 0),
   }
 }
 
@@ -103,7 +103,7 @@ function codeOf(id: string): string {
   return id.slice(0, CODE_LENGTH)
 }
 
-function moodOf({ majority, leader }: Status, isOnly: boolean): ClusterView['mood'] {
+function healthOf({ majority, leader }: Status, isOnly: boolean): ClusterView['health'] {
   if (!majority) return 'too-few'
   if (leader === null) return 'choosing'
   return isOnly ? 'alone' : 'agree'

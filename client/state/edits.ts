@@ -35,7 +35,7 @@ interface UndoStep {
   readonly label: string
   readonly toast: ToastId | null
   /** The text of the field into which these items were pasted. */
-  readonly stood?: string | null
+  readonly textBeforePaste?: string | null
   /** The rows between which a join or a split moves text. See `#submitSequence`. */
   readonly rows?: readonly ItemId[]
 }
@@ -131,20 +131,20 @@ export class Edits {
   }
 
   /**
-   * `stood` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
+   * `textBeforePaste` is the previous text of the field into which the items were pasted. With `follows`, they go below the most recently added item.
    */
   add(
     after: ItemId | null,
     items: readonly NewItem[],
-    stood: string | null = null,
+    textBeforePaste: string | null = null,
     follows = false,
     duplicates: DuplicateLines = {},
   ): void {
     const isThere = follows && this.view().overlay.list.order.find(this.#added ?? '') !== null
     const lines = this.#supported(items)
     const step = this.#submitSequence((submit, list) => this.#addAll(submit, list, isThere ? this.#added : after, lines, duplicates))
-    const isBulk = lines.length > (stood === null ? BULK_ADD_THRESHOLD : 1)
-    this.#finish(step, 'add', this.#addSummary(countItems(lines), isBulk, duplicates), { stood })
+    const isBulk = lines.length > (textBeforePaste === null ? BULK_ADD_THRESHOLD : 1)
+    this.#finish(step, 'add', this.#addSummary(countItems(lines), isBulk, duplicates), { textBeforePaste })
     if (lines !== items) this.toast({ is: 'older-member' })
   }
 
@@ -356,7 +356,12 @@ export class Edits {
     return outcome.announced?.toast ?? null
   }
 
-  #finish({ inverses, outcome }: Submitted, label: string, summary: StepSummary | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
+  #finish(
+    { inverses, outcome }: Submitted,
+    label: string,
+    summary: StepSummary | null,
+    more: Pick<UndoStep, 'textBeforePaste' | 'rows'> = {},
+  ): void {
     this.#pushUndo(inverses, label, this.#announce(outcome, summary), more)
   }
 
@@ -418,8 +423,8 @@ export class Edits {
     const wanted = command.type !== 'add' ? visibleBefore(agreed, item) : command.after === END ? last : command.after
     const done = command.type !== 'check' && agreed.order.find(item)?.item.done === true
     const heading = command.type === 'add' ? command.heading : agreed.order.find(item)?.item.heading
-    const standing = { is: 'refused', why, by: this.#deletedBy(item) } as const
-    const drawn: Item = { id: item, text, revision: 0, done, ...(heading && { heading }), standing }
+    const status = { is: 'refused', why, by: this.#deletedBy(item) } as const
+    const drawn: Item = { id: item, text, revision: 0, done, ...(heading && { heading }), status }
     this.#refused.set(item, { item: drawn, after: wanted })
   }
 
@@ -477,7 +482,12 @@ export class Edits {
     return { id, back: undo }
   }
 
-  #pushUndo(commands: readonly Command[], label: string, toast: ToastId | null, more: Pick<UndoStep, 'stood' | 'rows'> = {}): void {
+  #pushUndo(
+    commands: readonly Command[],
+    label: string,
+    toast: ToastId | null,
+    more: Pick<UndoStep, 'textBeforePaste' | 'rows'> = {},
+  ): void {
     if (commands.length === 0) return
     this.removeToasts('nothing-to-undo')
     this.#undo.push({ commands, label, toast, ...more })
@@ -490,7 +500,7 @@ export class Edits {
     const [from, to] = what === 'undo' ? [this.#undo, this.#redo] : [this.#redo, this.#undo]
     const step = from[at]
     if (step === undefined) return void this.toast({ is: `nothing-to-${what}` })
-    const { label, stood = null, rows = [] } = step
+    const { label, textBeforePaste = null, rows = [] } = step
     const seen = this.view().overlay.list
     const wanted = withoutUndoOfMerged(withoutUnticksOfKept(step.commands, seen), seen)
     const applied = wanted.filter((command) => !this.#unapplied.has(this.#reverts.get(command) ?? ''))
@@ -500,8 +510,8 @@ export class Edits {
     if (commands.length === 0) return void this.toast({ is: `nothing-to-${what}`, hadNoEffect: true })
     const { inverses, outcome } = this.#submitSequence((submit, list) => this.#deletions.submitStep(commands, list, submit), rows)
     to.push({ commands: inverses, label, toast: null, rows })
-    if (stood !== null)
-      this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: stood }].slice(-UNDO_MAX)
+    if (textBeforePaste !== null)
+      this.returned = [...this.returned, { number: (this.returned.at(-1)?.number ?? 0) + 1, text: textBeforePaste }].slice(-UNDO_MAX)
     this.#announce(outcome, { is: what === 'undo' ? 'undone' : 'redone' })
   }
 }

@@ -93,10 +93,10 @@ export class Items {
   }
 
   /** `asked` holds the ids of commands that are not yet agreed. */
-  #render(item: ListItem, standing: ItemStatus, asked: ReadonlySet<CommandId>, overwritten: ItemSources['overwritten']): Item {
+  #render(item: ListItem, status: ItemStatus, asked: ReadonlySet<CommandId>, overwritten: ItemSources['overwritten']): Item {
     const { id, text, revision, done, heading, holder: take } = item
     const other = overwritten.get(id)
-    let built: Item = { id, text, revision, done, standing }
+    let built: Item = { id, text, revision, done, status }
     if (heading) built = { ...built, heading }
     if (take !== undefined) built = { ...built, holder: { ...this.#holders.holderBy(take), asked: asked.has(take) } }
     if (other !== undefined && other.text !== text) built = { ...built, other: { text: other.text, by: this.#personOf(other.session) } }
@@ -106,7 +106,7 @@ export class Items {
 
 function isSameItem(a: Item, b: Item): boolean {
   if (a.text !== b.text || a.revision !== b.revision || a.done !== b.done || a.heading !== b.heading) return false
-  return isSameValue(a.standing, b.standing) && isSameValue(a.holder, b.holder) && isSameValue(a.other, b.other)
+  return isSameValue(a.status, b.status) && isSameValue(a.holder, b.holder) && isSameValue(a.other, b.other)
 }
 
 const isSameValue = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)

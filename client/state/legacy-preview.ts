@@ -58,7 +58,7 @@ export class LegacyPreview {
       const before = this.#items.get(id)
       const isSame =
         before !== undefined && before.text === text && before.revision === revision && before.done === done && before.heading === heading
-      return isSame ? before : { id, text, revision, done, ...(heading && { heading }), standing: { is: 'agreed' } }
+      return isSame ? before : { id, text, revision, done, ...(heading && { heading }), status: { is: 'agreed' } }
     })
     this.#items = new Map(drawn.map((item) => [item.id, item]))
     const from = connectedTabsOf(this.#client).tabs.find(({ id }) => id === lent.from)?.person ?? { id: lent.from, name: '' }

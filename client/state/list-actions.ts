@@ -29,7 +29,7 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
   const { edits } = list
   switch (action.do) {
     case 'add':
-      return edits.add(action.after, action.items, action.stood, action.follows, action)
+      return edits.add(action.after, action.items, action.textBeforePaste, action.follows, action)
     case 'paste':
       return edits.paste(action.id, action, action.items, action.isSplit, action)
     case 'join':
@@ -98,7 +98,7 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
     case 'use-that':
     case 'fine':
     case 'seen-back':
-      return list.goingOn.action(action)
+      return list.recovery.action(action)
     default:
       return action satisfies never
   }

@@ -24,7 +24,7 @@ interface StoredTexts {
   readonly logs?: number | undefined
   /** The log index of the last stored overwrite. Replaying the log reports earlier ones again, and they are ignored. */
   readonly index: number
-  readonly words: readonly Replaced[]
+  readonly texts: readonly Replaced[]
 }
 
 export class OverwrittenTexts {
@@ -32,14 +32,14 @@ export class OverwrittenTexts {
   readonly #isMine: (session: string) => boolean
 
   constructor(room: string, person: string, isOwn: (session: string) => boolean) {
-    this.#stored = new SharedValue(KEY + room, parseStored)
+    this.#stored = new SharedValue(KEY + room, fromStored, toStored)
     // Overwrites by this user's other tabs are not reported.
     this.#isMine = (session) => isOwn(session) || isSessionOf(person, session)
   }
 
   /** The overwritten texts by item id. */
   get all(): ReadonlyMap<ItemId, Replaced> {
-    return new Map(this.#stored.value.words.map((one) => [one.item, one]))
+    return new Map(this.#stored.value.texts.map((one) => [one.item, one]))
   }
 
   handleApplied({ session, command, result, index, replaced }: AppliedCommand): void {
@@ -50,8 +50,8 @@ export class OverwrittenTexts {
       if (index > this.#stored.value.index) this.drop(id)
     } else if (result.overwrote && replaced !== null && replaced.by.some((by) => this.#isMine(ownerSession(by)))) {
       if (index <= this.#stored.value.index) return
-      const words = [...this.#without(id), { item: id, text: replaced.text, session }].slice(-MAX_TEXTS)
-      this.#stored.value = { ...this.#stored.value, index, words }
+      const texts = [...this.#without(id), { item: id, text: replaced.text, session }].slice(-MAX_TEXTS)
+      this.#stored.value = { ...this.#stored.value, index, texts }
     }
   }
 
@@ -63,12 +63,12 @@ export class OverwrittenTexts {
 
   /** Removes an item's overwritten text once the user has picked a version. */
   drop(item: ItemId): void {
-    const words = this.#without(item)
-    if (words.length < this.#stored.value.words.length) this.#stored.value = { ...this.#stored.value, words }
+    const texts = this.#without(item)
+    if (texts.length < this.#stored.value.texts.length) this.#stored.value = { ...this.#stored.value, texts }
   }
 
   #without(item: ItemId): readonly Replaced[] {
-    return this.#stored.value.words.filter((one) => one.item !== item)
+    return this.#stored.value.texts.filter((one) => one.item !== item)
   }
 }
 
@@ -77,10 +77,15 @@ export function ownerSession(command: string): string {
   return command.slice(0, command.lastIndexOf('.'))
 }
 
-function parseStored(stored: unknown): StoredTexts {
-  const { index, words, logs } = (stored ?? {}) as Partial<StoredTexts>
-  if (typeof index !== 'number' || !Array.isArray(words)) return { index: 0, words: [] }
-  return { index, words: words.filter(isReplaced), ...(typeof logs === 'number' ? { logs } : {}) }
+/** The released format names the texts `words`. */
+function toStored({ index, texts, logs }: StoredTexts): unknown {
+  return { index, words: texts, logs }
+}
+
+function fromStored(stored: unknown): StoredTexts {
+  const { index, words, logs } = (stored ?? {}) as Record<string, unknown>
+  if (typeof index !== 'number' || !Array.isArray(words)) return { index: 0, texts: [] }
+  return { index, texts: words.filter(isReplaced), ...(typeof logs === 'number' ? { logs } : {}) }
 }
 
 function isReplaced(one: Partial<Replaced> | null): one is Replaced {

@@ -58,11 +58,11 @@ export class People {
     this.rememberTabs(tabs)
     this.remember([me])
     const at = Math.floor(wall / MINUTE_MS) * MINUTE_MS
-    for (const { node, told } of members) {
-      if (told === null || this.#members.has(node)) continue
+    for (const { node, reported } of members) {
+      if (reported === null || this.#members.has(node)) continue
       // A name from a connected tab is newer than the one in the configuration.
-      if (!this.#known.has(told.id)) this.remember([told])
-      this.#recordMembers([node], { person: told, device: null, at: null })
+      if (!this.#known.has(reported.id)) this.remember([reported])
+      this.#recordMembers([node], { person: reported, device: null, at: null })
     }
     this.#recordMembers(own.nodes, { person: me, device: own.device, at })
     // Guests store nothing.

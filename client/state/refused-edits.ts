@@ -4,7 +4,7 @@
  */
 import type { CommandResult, ItemId } from '../../shared/list/commands.ts'
 import { SharedValue } from '../storage/web-storage.ts'
-import type { EditRefusal } from '../view.ts'
+import type { EditRefusal, Item, ItemStatus } from '../view.ts'
 import type { RefusedItem } from './items.ts'
 
 /** The maximum number of stored texts. The oldest are dropped. */
@@ -12,13 +12,19 @@ const MAX_TEXTS = 50
 const KEY = 'flotilla:refused:'
 
 type Entry = readonly [ItemId, RefusedItem]
+type StoredEntry = readonly [ItemId, StoredRefusal]
+
+/** The released format names an item's status `standing`. */
+interface StoredRefusal extends Omit<RefusedItem, 'item'> {
+  readonly item: Omit<Item, 'status'> & { readonly standing: ItemStatus }
+}
 
 export class Refusals {
   readonly #stored: SharedValue<readonly Entry[]>
 
   /** `room` is the list's room id. With null, nothing is persisted. */
   constructor(room: string | null = null) {
-    this.#stored = new SharedValue(room === null ? null : KEY + room, (stored) => (Array.isArray(stored) ? stored.filter(isEntry) : []))
+    this.#stored = new SharedValue(room === null ? null : KEY + room, fromStored, toStored)
   }
 
   get all(): readonly RefusedItem[] {
@@ -50,9 +56,24 @@ export class Refusals {
   }
 }
 
-function isEntry(entry: unknown): entry is Entry {
+function toStored(entries: readonly Entry[]): readonly StoredEntry[] {
+  return entries.map(([id, refused]) => {
+    const { status, ...item } = refused.item
+    return [id, { ...refused, item: { ...item, standing: status } }]
+  })
+}
+
+function fromStored(stored: unknown): readonly Entry[] {
+  if (!Array.isArray(stored)) return []
+  return stored.filter(isStoredEntry).map(([id, refused]) => {
+    const { standing, ...item } = refused.item
+    return [id, { ...refused, item: { ...item, status: standing } }]
+  })
+}
+
+function isStoredEntry(entry: unknown): entry is StoredEntry {
   if (!Array.isArray(entry) || typeof entry[0] !== 'string') return false
-  const refused = entry[1] as Partial<RefusedItem> | null
+  const refused = entry[1] as Partial<StoredRefusal> | null
   return typeof refused?.item?.text === 'string' && refused.item.standing?.is === 'refused'
 }
 

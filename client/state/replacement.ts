@@ -111,7 +111,7 @@ export class ReplacementState {
       return { ...view, replacement, notices: [...view.notices, ...notices] }
     }
     const by = replica.finalSession === null ? null : this.#people.ofSession(replica.finalSession)
-    return { ...view, replacement, goingOn: null, notices: 'items' in view.list ? [{ is: 'replaced', by, wasLate: this.#hasAsked }] : [] }
+    return { ...view, replacement, recovery: null, notices: 'items' in view.list ? [{ is: 'replaced', by, wasLate: this.#hasAsked }] : [] }
   }
 
   dismissNotice(): void {

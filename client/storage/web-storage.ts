@@ -35,14 +35,19 @@ export function keysOf(kind: StorageKind, prefix: string): readonly string[] {
 export class SharedValue<T> {
   readonly #key: string | null
   readonly #from: (stored: unknown) => T
+  readonly #to: (value: T) => unknown
   /** The stored JSON, cached so that an unchanged value keeps its object identity. */
   #text: string | null = null
   #value: T
 
-  /** `from` converts any stored JSON value, and gets null if it is missing or damaged. With a null `key`, nothing is persisted. */
-  constructor(key: string | null, from: (stored: unknown) => T) {
+  /**
+   * `from` converts any stored JSON value, and gets null if it is missing or damaged. `to` is its inverse.
+   * With a null `key`, nothing is persisted.
+   */
+  constructor(key: string | null, from: (stored: unknown) => T, to: (value: T) => unknown = (value) => value) {
     this.#key = key
     this.#from = from
+    this.#to = to
     this.#value = from(null)
   }
 
@@ -54,7 +59,7 @@ export class SharedValue<T> {
   }
   set value(value: T) {
     this.#value = value
-    if (this.#key !== null) write('localStorage', this.#key, JSON.stringify(value))
+    if (this.#key !== null) write('localStorage', this.#key, JSON.stringify(this.#to(value)))
     this.#text = this.#stored
   }
 

@@ -102,15 +102,15 @@ const AMOUNT = /^(?:[$€£¥₹]\s*)?[\d.,]+\s*(?:°\s*[CF]?|[%‰℃℉$€£�
 function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) => boolean {
   const countDashes = (of: string, isApart: boolean, fits: (text: string) => boolean): number =>
     marks.filter(({ dash, text }) => dash?.character === of && dash.isApart === isApart && fits(text)).length
-  const isWords = (text: string): boolean => text !== '' && !/^[\p{Nd}.,$€£¥₹]/u.test(text)
+  const isText = (text: string): boolean => text !== '' && !/^[\p{Nd}.,$€£¥₹]/u.test(text)
   const counts = new Map<string, { apart: number; close: number; numbers: number }>()
   for (const { dash } of marks) {
     if (dash === null || counts.has(dash.character)) continue
     const { character } = dash
     counts.set(character, {
-      apart: countDashes(character, true, isWords),
-      close: countDashes(character, false, isWords),
-      numbers: countDashes(character, true, (text) => !isWords(text) && !SIGNED.test(text)),
+      apart: countDashes(character, true, isText),
+      close: countDashes(character, false, isText),
+      numbers: countDashes(character, true, (text) => !isText(text) && !SIGNED.test(text)),
     })
   }
   return ({ text }, { character, isApart }) => {
@@ -119,11 +119,11 @@ function dashClassifier(marks: readonly Marked[]): (mark: Marked, dash: Dash) =>
     if (AMOUNT.test(text)) return false
     // On a single line, "+ 49", "> 3" and "~ 5" are not bulleted.
     const isBullet = /[-–—*]/.test(character)
-    if (isApart && isWords(text)) return isBullet || apart + close + numbers > 1
+    if (isApart && isText(text)) return isBullet || apart + close + numbers > 1
     if (isApart) return apart > 0 || (numbers > 1 && !SIGNED.test(text))
     // "*Milk*" is bold text.
     if (text.includes(character)) return false
-    return isWords(text) ? close + apart > 1 : close > 1 && !SIGNED.test(text)
+    return isText(text) ? close + apart > 1 : close > 1 && !SIGNED.test(text)
   }
 }
 

@@ -8,7 +8,7 @@
   import Menu, { type MenuEntry } from '../ui/components/Menu.svelte'
   import { ITEM } from '../ui/messages/items.ts'
   import ToolIcon from './ToolIcon.svelte'
-  import { FILES, GUIDE, REAL, NARRATION, WORDS } from './descriptions.ts'
+  import { FILES, GUIDE, REAL, NARRATION, VIEWER } from './descriptions.ts'
 
   interface Props {
     scenario: Scenario
@@ -76,7 +76,7 @@
     { is: 'line' },
     { is: 'choice', label: `${GUIDE.rules} ${GUIDE.paper}`, chosen: rules === 'paper', act: () => onrules('paper') },
     { is: 'choice', label: `${GUIDE.rules} ${GUIDE.ours}`, chosen: rules === 'ours', act: () => onrules('ours') },
-    { is: 'words', label: about },
+    { is: 'text', label: about },
     { is: 'line' },
     { is: 'act', label: FILES.save, act: onsave },
     { is: 'act', label: FILES.open, act: onopen },
@@ -84,13 +84,13 @@
   let isLast = $derived(nth === scenario.steps.length - 1)
   /** After the last scenario, the guide invites the user to try real tabs. */
   let isOwnTurn = $derived(over && next === undefined)
-  let told = $derived(isOwnTurn ? GUIDE.ownTabs : text)
+  let instruction = $derived(isOwnTurn ? GUIDE.ownTabs : text)
 
   /** When the pressed button disappears, the focus moves to the text and not to the top of the page. */
-  let words: HTMLElement
+  let instructionElement: HTMLElement
   $effect(() => {
-    void [told, offers.length, question]
-    if (document.activeElement === document.body) words.focus({ preventScroll: true })
+    void [instruction, offers.length, question]
+    if (document.activeElement === document.body) instructionElement.focus({ preventScroll: true })
   })
 </script>
 
@@ -105,10 +105,10 @@
     >
     <b>{NARRATION.titles[scenario.id]}</b>
     <span class="nth">{ITEM.found(nth + 1, scenario.steps.length)}</span>
-    <span class="time" role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isPlaying}>{time}</span>
+    <span class="time" role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{time}</span>
   </h1>
   <div class="step">
-    <p class="told">
+    <p class="instruction">
       <!-- Screen readers read a focused element's own text, but not that of a status, so the inner span takes the focus. -->
       <span role="status">
         {#if verdict !== null && !isOwnTurn}
@@ -116,7 +116,7 @@
             >{verdict.isRight ? NARRATION.questions.right : NARRATION.questions.wrong(verdict.answer)}</strong
           >
         {/if}
-        <span tabindex="-1" bind:this={words}>{told}</span>
+        <span tabindex="-1" bind:this={instructionElement}>{instruction}</span>
       </span>
       {#each offers as { label, actions, done } (label)}
         <button type="button" class="button small {done ? 'line' : 'solid'}" aria-disabled={done} onclick={() => done || onactions(actions)}
@@ -209,20 +209,20 @@
   strong.right {
     color: var(--accent);
   }
-  .told {
+  .instruction {
     font-size: 1.125rem;
     line-height: 1.5;
     text-wrap: pretty;
   }
-  .told span:focus {
+  .instruction span:focus {
     outline: none;
   }
-  .told [aria-disabled='true'] {
+  .instruction [aria-disabled='true'] {
     border-color: var(--hairline);
     color: var(--ink-3);
     cursor: default;
   }
-  .told .button {
+  .instruction .button {
     vertical-align: middle;
   }
   nav {
@@ -304,7 +304,7 @@
       min-height: 6.5rem;
       margin: 0.25rem 0 0;
     }
-    .told {
+    .instruction {
       font-size: var(--text-row);
     }
     nav,

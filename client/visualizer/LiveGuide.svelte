@@ -5,11 +5,11 @@
   import type { ClusterView, Action } from '../view.ts'
   import { leadershipText } from '../ui/messages/cluster.ts'
   import Choice from '../ui/components/Choice.svelte'
-  import { REAL, displayModes, WORDS } from './descriptions.ts'
+  import { REAL, displayModes, VIEWER } from './descriptions.ts'
 
   interface Props {
     clusterView: ClusterView
-    shown: 'picture' | 'words'
+    shown: 'picture' | 'text'
     isLive: boolean
     /** This is a practice list, so the fault tools work on its tabs. */
     isPractice: boolean
@@ -30,11 +30,11 @@
       <Icon name="close" />
     </button>
   </header>
-  <p><UserText words={leadershipText(clusterView)} /></p>
-  <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
+  <p><UserText text={leadershipText(clusterView)} /></p>
+  <Choice label={VIEWER.shownAs} options={displayModes()} bind:value={shown} />
   <div class="acts">
     <button type="button" class="button line small" disabled={!isElected} onclick={onelection}>{REAL.election}</button>
-    <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{WORDS.now}</button>
+    <button type="button" class="button line small" aria-disabled={isLive} onclick={onlive}>{VIEWER.now}</button>
     <button type="button" class="button line small" onclick={() => onaction({ do: 'panel', open: true })}>{REAL.beside}</button>
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>

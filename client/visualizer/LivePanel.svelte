@@ -26,7 +26,7 @@
   import LiveGuide from './LiveGuide.svelte'
   import { LiveSource } from './live/source.svelte.ts'
   import Viewer from './Viewer.svelte'
-  import { REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
+  import { REAL, NARRATION, displayModes, VIEWER } from './descriptions.ts'
 
   let { clusterView, ondrawn, table, whole, onaction }: ClusterProps = $props()
 
@@ -58,13 +58,13 @@
   /** Tools that are hidden here, because they cannot be applied to a real tab remotely. */
   const UNSUPPORTED_TOOLS = ['crash', 'open', 'leave', 'plus'] as const
 
-  let shown = $state<'picture' | 'words'>('picture')
+  let shown = $state<'picture' | 'text'>('picture')
   /** The playhead's position when the user last jumped to the end. While it stays there, playback follows new events. */
   let end = $state<number | null>(0)
   let isLive = $derived(playhead.at === end && !playhead.isPlaying)
   let frame = $derived(playhead.frame)
   let own = $derived(frame.nodes.find(({ id }) => id === host.main?.id)?.id ?? null)
-  let isElected = $derived(lastElection(source.told) !== null)
+  let isElected = $derived(lastElection(source.sentences) !== null)
   let names = $derived(namesOf(source.timeline.participants, NARRATION))
 
   goLive()
@@ -94,7 +94,7 @@
   }
 
   function showElection(): void {
-    const at = lastElection(source.told)
+    const at = lastElection(source.sentences)
     if (at === null) return
     playhead.pause()
     playhead.go(at)
@@ -167,10 +167,10 @@
 
 {#if !whole}
   <div class="over">
-    <Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} />
+    <Choice label={VIEWER.shownAs} options={displayModes()} bind:value={shown} />
     <span>
       <button type="button" class="button small text" disabled={!isElected} onclick={showElection}>{REAL.election}</button>
-      <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{WORDS.now}</button>
+      <button type="button" class="button small text" aria-disabled={isLive} onclick={goLive}>{VIEWER.now}</button>
     </span>
   </div>
 {/if}

@@ -22,17 +22,17 @@
   {#each strip.cells as cell (cell.is === 'entry' ? cell.index : cell.is === 'room' ? `room ${cell.nth}` : 'early')}
     {#if cell.is === 'early' && cell.snapshot !== null}
       <i class="early snapshot" title={NARRATION.snapshot.covers(cell.snapshot)}
-        ><span class="text">{NARRATION.snapshot.label}</span><span>{cell.words}</span></i
+        ><span class="text">{NARRATION.snapshot.label}</span><span>{cell.label}</span></i
       >
     {:else if cell.is === 'early'}
-      <i class="early" title={TABLE.early}>{cell.words}</i>
+      <i class="early" title={TABLE.early}>{cell.label}</i>
     {:else if cell.is === 'room'}
       <i class="none"></i>
     {:else}
       <i
         translate="no"
         class:open={!cell.committed}
-        class:told={cell.cell.text !== ''}
+        class:has-text={cell.cell.text !== ''}
         class:begins={cell.begins}
         style:--t="var(--term-{cell.cell.term % TERM_COLOURS})"
         title={describeEntry(cell.index, cell.cell, cell.committed, storedBy(cell.index, cell.cell), frame.nodes.length)}
@@ -88,7 +88,7 @@
     line-height: 1.5;
     white-space: nowrap;
   }
-  .told {
+  .has-text {
     flex-basis: 3.5rem;
   }
   .begins {

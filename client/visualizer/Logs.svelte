@@ -44,7 +44,7 @@
         <tr>
           <th scope="row"
             ><span class="who"
-              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><UserText words={part} /></span
+              >{#if flag}<Flag {flag} />{/if}{#each parted(nameOf(node.id)) as part, nth (nth)}<span><UserText text={part} /></span
                 >{/each}</span
             ></th
           >

@@ -75,14 +75,14 @@
   /** In a large cluster, draws only the informative edges: the full mesh would hide them. */
   let ways = $derived(edgesOf(frame).filter(({ is }) => !crowded || is === 'live' || is === 'asks' || (is === 'cut' && !isParted)))
 
-  const sailing = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
+  const positions = new Tween<Readonly<Record<NodeId, Place>>>({}, { easing: cubicOut, interpolate: sail })
   let seen = { layout: '', width: 0 }
   $effect(() => {
     const moves = seen.layout !== '' && seen.layout !== layout && seen.width === width && !prefersReducedMotion.current
     seen = { layout, width }
-    void sailing.set(goal, { duration: moves ? ANIMATION_MS : 0 })
+    void positions.set(goal, { duration: moves ? ANIMATION_MS : 0 })
   })
-  let placeOf = $derived((id: NodeId): Place => sailing.current[id] ?? goal[id] ?? { x: 0, y: 0 })
+  let placeOf = $derived((id: NodeId): Place => positions.current[id] ?? goal[id] ?? { x: 0, y: 0 })
 
   function sail(from: Readonly<Record<NodeId, Place>>, to: Readonly<Record<NodeId, Place>>) {
     return (share: number): Readonly<Record<NodeId, Place>> =>
@@ -96,7 +96,7 @@
 </script>
 
 <div class="mesh" role="group" aria-labelledby={id} bind:clientWidth={width} bind:clientHeight={height}>
-  <span {id} hidden><UserText words={outline(frame, nameOf)} /></span>
+  <span {id} hidden><UserText text={outline(frame, nameOf)} /></span>
   {#if width > 0}
     <svg viewBox="0 0 {width} {height}" aria-hidden="true">
       {#if isParted}<PartitionLine {room} reef={partitionAxisOf(room)} />{/if}

@@ -69,7 +69,7 @@
       : Math.min(1, Math.max(0, (node.deadline - frame.at) / Math.max(1, node.deadline - node.timerSince))),
   )
   let box = $derived(radius + 14)
-  let words = $derived(nodeStatus(node, frame, nameOf))
+  let statusText = $derived(nodeStatus(node, frame, nameOf))
   /** Aligns the label's text towards the node. */
   let align = $derived(
     side.at === 'right' || (side.at !== 'left' && side.lean > 0) ? 'left' : side.at === 'left' || side.lean < 0 ? 'right' : null,
@@ -139,11 +139,11 @@
     style:justify-items={align}
     bind:clientWidth={wide}
     bind:clientHeight={high}
-    ><b bind:clientWidth={nameWide}><UserText words={label} /></b>{#if !crowded}<span class="role"
-        ><UserText words={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : words} /></span
+    ><b bind:clientWidth={nameWide}><UserText text={label} /></b>{#if !crowded}<span class="role"
+        ><UserText text={isNarrow(room) ? briefNodeStatus(node, frame, nameOf) : statusText} /></span
       >{/if}</span
   >
-  <span {id} hidden><UserText words="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : words}" /></span>
+  <span {id} hidden><UserText text="{label}, {moving ? nodeStatusWhilePlaying(node, frame, nameOf) : statusText}" /></span>
 </button>
 
 <style>

@@ -15,18 +15,18 @@
       // With more than two parts, all but the first are drawn on the second side.
       const ids = nth === 0 ? part : parts.slice(1).flat()
       const edits: readonly Edit[] = frame.edits.filter(({ askedOf }) => ids.includes(askedOf)).slice(-EDITS)
-      return { words: parts.length > 1 ? describeSide(frame, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
+      return { text: parts.length > 1 ? describeSide(frame, part) : '', isBetween: nth === 1 && ids.length === 2, edits }
     }),
   )
 </script>
 
 <div class="sides" class:parted={parts.length > 1}>
-  {#each sides as { words, isBetween, edits }, nth (nth)}
+  {#each sides as { text, isBetween, edits }, nth (nth)}
     <div class:between={isBetween}>
-      {#if words !== ''}<p class="sea">{words}</p>{/if}
+      {#if text !== ''}<p class="sea">{text}</p>{/if}
       {#each edits as edit (edit.id)}
         <p class="edit" data-agreed={edit.agreed}>
-          <b><UserText words={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
+          <b><UserText text={quoted(`“${edit.text}”`)} /></b> <span class={edit.agreed ? 'ok' : 'wait'}>{editStatus(edit)}</span>
         </p>
       {/each}
     </div>

@@ -2,7 +2,7 @@
   /** Playback buttons: previous sentence, play or stop, and next sentence. */
   import ToolIcon from './ToolIcon.svelte'
   import type { Playhead } from './playhead.svelte.ts'
-  import { WORDS } from './descriptions.ts'
+  import { VIEWER } from './descriptions.ts'
 
   interface Props {
     playhead: Playhead
@@ -21,16 +21,16 @@
 <div class="steps" dir="ltr" data-runs={playhead.runs}>
   <!-- `aria-disabled` instead of `disabled`, so that the button keeps the focus at the end. -->
   <button type="button" class="button line brief" aria-disabled={playhead.isFirst} onclick={() => playhead.isFirst || playhead.back()}>
-    <ToolIcon name="left" /><span>{WORDS.back}</span>
+    <ToolIcon name="left" /><span>{VIEWER.back}</span>
   </button>
   <button type="button" class="button line brief" onclick={() => playhead.toggle()}>
-    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span>{playhead.isPlaying ? WORDS.stop : WORDS.play}</span>
+    <ToolIcon name={playhead.isPlaying ? 'pause' : 'play'} /><span>{playhead.isPlaying ? VIEWER.stop : VIEWER.play}</span>
   </button>
   <button type="button" class="button {quiet || over ? 'line' : 'solid'}" aria-disabled={over} onclick={() => over || onnext()}>
-    {WORDS.next}<ToolIcon name="right" />
+    {VIEWER.next}<ToolIcon name="right" />
   </button>
   {#if tools !== null}
-    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}>{WORDS.tools}</button>
+    <button type="button" class="button line toolbox" aria-expanded={tools.open} onclick={tools.toggle}>{VIEWER.tools}</button>
   {/if}
 </div>
 

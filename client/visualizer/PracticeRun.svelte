@@ -17,7 +17,7 @@
     rules: 'paper' | 'ours'
     /** The index of the step to open at. */
     from: number
-    shown: 'picture' | 'words'
+    shown: 'picture' | 'text'
     finished: ReadonlySet<string>
     /** Another recording is shown, so this run is paused. */
     away: boolean
@@ -39,7 +39,7 @@
   onDestroy(() => run.close())
 
   let { chapter, offers } = $derived(run)
-  let over = $derived(chapter.isLast && !playhead.hasNews && isSettledCluster(playhead.frame))
+  let over = $derived(chapter.isLast && !playhead.hasEventsAhead && isSettledCluster(playhead.frame))
   $effect(() => {
     if (run.isReady && chapter.isLast) untrack(onfinish)
   })

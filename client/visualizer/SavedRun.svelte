@@ -10,7 +10,7 @@
   interface Props {
     name: string
     recording: Recording
-    shown: 'picture' | 'words'
+    shown: 'picture' | 'text'
     onclose: () => void
   }
   let { name, recording, shown, onclose }: Props = $props()
@@ -24,7 +24,7 @@
   const clock = (at: number): string => seconds(at - source.timeline.begins)
 </script>
 
-<Viewer {source} {playhead} place="window" {shown} {clock} over={!playhead.hasNews}>
+<Viewer {source} {playhead} place="window" {shown} {clock} over={!playhead.hasEventsAhead}>
   {#snippet guide()}
     <section aria-label={FILES.recording}>
       <h1 dir="auto" translate="no">{name}</h1>

@@ -10,14 +10,14 @@
   import Choice from '../ui/components/Choice.svelte'
   import PracticeRun from './PracticeRun.svelte'
   import SavedRun from './SavedRun.svelte'
-  import { GUIDE, REAL, NARRATION, displayModes, WORDS } from './descriptions.ts'
+  import { GUIDE, REAL, NARRATION, displayModes, VIEWER } from './descriptions.ts'
 
   let { scenario: path, onaction }: PracticeProps = $props()
 
   // svelte-ignore state_referenced_locally: the address follows the current step, so only `hashchange` means that the user navigated.
   let start = $state.raw(stepAt(path))
   let scenario = $derived(start.scenario)
-  let shown = $state<'picture' | 'words'>('picture')
+  let shown = $state<'picture' | 'text'>('picture')
   let chosenRules = $state<'paper' | 'ours'>('paper')
   let rules = $derived(scenario.isOnlyOnPaper === true ? 'paper' : chosenRules)
   /** Restart counter. Incrementing it remounts the run. */
@@ -78,7 +78,7 @@
 
 <Header line="solid">
   {#snippet search()}<span class="slash wide">/</span><b>{GUIDE.practice}</b>{/snippet}
-  <div class="shown"><Choice label={WORDS.shownAs} options={displayModes()} bind:value={shown} /></div>
+  <div class="shown"><Choice label={VIEWER.shownAs} options={displayModes()} bind:value={shown} /></div>
   <a class="button square" href="./" aria-label={GUIDE.close}><Icon name="close" /></a>
 </Header>
 <input

@@ -6,7 +6,7 @@
   import UserText from '../ui/components/UserText.svelte'
   import { laneSpans, marksOf, rulerOf } from './lanes.ts'
   import type { Playhead } from './playhead.svelte.ts'
-  import { NARRATION, seconds, WORDS } from './descriptions.ts'
+  import { NARRATION, seconds, VIEWER } from './descriptions.ts'
 
   interface Props {
     timeline: RecordingTimeline
@@ -35,7 +35,7 @@
 </script>
 
 <ol>
-  {#each timeline.participants as { node } (node)}<li><UserText words={nameOf(node)} /></li>{/each}
+  {#each timeline.participants as { node } (node)}<li><UserText text={nameOf(node)} /></li>{/each}
 </ol>
 <!-- Time runs to the right in every language. -->
 <div class="lanes" dir="ltr" bind:clientWidth={width} style:height="{height}px">
@@ -46,11 +46,11 @@
         >{at === timeline.begins ? '0' : `${+((at - timeline.begins) / 1_000).toFixed(2)} s`}</text
       >
     {/each}
-    {#each marks as { at, words }, nth (nth)}
+    {#each marks as { at, label }, nth (nth)}
       {@const room = x(marks[nth + 1]?.at ?? Infinity) - x(at)}
       <path class="action" d="M{x(at)} 16V{height}" />
-      {#if nth === marks.length - 1 || room > words.length * CHAR_WIDTH_PX}
-        <text class="action-words" x={x(at) + 5} y="21">{words}</text>
+      {#if nth === marks.length - 1 || room > label.length * CHAR_WIDTH_PX}
+        <text class="action-label" x={x(at) + 5} y="21">{label}</text>
       {/if}
     {/each}
     {#each lanes as spans, lane (lane)}
@@ -66,12 +66,12 @@
   </svg>
   <input
     type="range"
-    aria-label={WORDS.moment}
-    aria-valuetext={seconds(playhead.toldAt - timeline.begins)}
+    aria-label={VIEWER.moment}
+    aria-valuetext={seconds(playhead.sentenceAt - timeline.begins)}
     min={timeline.begins}
     max={ruler.to}
     step="any"
-    value={playhead.toldAt}
+    value={playhead.sentenceAt}
     oninput={(event) => {
       playhead.go(event.currentTarget.valueAsNumber)
       event.currentTarget.valueAsNumber = playhead.at
@@ -135,7 +135,7 @@
     stroke-width: 1.5;
     stroke-dasharray: 2 4;
   }
-  .action-words {
+  .action-label {
     fill: var(--trouble);
   }
   .edit {

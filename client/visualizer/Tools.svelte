@@ -41,14 +41,14 @@
 </script>
 
 <!-- `aria-disabled` lets a button keep the focus when it becomes unavailable. -->
-{#snippet button({ sign, words, actions }: Tool, nth: number)}
+{#snippet button({ sign, label, actions }: Tool, nth: number)}
   <button
     type="button"
     tabindex={nth === current ? 0 : -1}
     aria-disabled={actions.length === 0}
     {onkeydown}
     onfocus={() => (current = nth)}
-    onclick={() => actions.length > 0 && onactions(actions)}><ToolIcon name={sign} />{words}</button
+    onclick={() => actions.length > 0 && onactions(actions)}><ToolIcon name={sign} />{label}</button
   >
 {/snippet}
 

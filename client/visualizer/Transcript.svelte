@@ -3,7 +3,7 @@
   import UserText from '../ui/components/UserText.svelte'
   import { quoted, seconds } from './descriptions.ts'
   import type { Playhead } from './playhead.svelte.ts'
-  import { WORDS } from './descriptions.ts'
+  import { VIEWER } from './descriptions.ts'
 
   let { playhead, clock = seconds }: { playhead: Playhead; clock?: (at: number) => string } = $props()
 
@@ -13,12 +13,12 @@
   }
 </script>
 
-<ol aria-label={WORDS.sentences}>
-  {#each playhead.told as { at, text }, nth (nth)}
+<ol aria-label={VIEWER.sentences}>
+  {#each playhead.sentences as { at, text }, nth (nth)}
     {@const isNow = nth === playhead.sentence}
     <li>
       <button type="button" aria-current={isNow ? 'step' : undefined} onclick={() => playhead.goToSentence(nth)} {@attach isNow && follow}>
-        <span>{clock(at).replace(' s', '')}</span><span><UserText words={quoted(text)} /></span>
+        <span>{clock(at).replace(' s', '')}</span><span><UserText text={quoted(text)} /></span>
       </button>
     </li>
   {/each}

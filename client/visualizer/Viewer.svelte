@@ -31,13 +31,13 @@
   import Timeline from './Timeline.svelte'
   import Tools from './Tools.svelte'
   import UserText from '../ui/components/UserText.svelte'
-  import { NARRATION, quoted, seconds, WORDS } from './descriptions.ts'
+  import { NARRATION, quoted, seconds, VIEWER } from './descriptions.ts'
 
   interface Props {
     source: Source
     playhead: Playhead
     place: 'window' | 'panel'
-    shown: 'picture' | 'words'
+    shown: 'picture' | 'text'
     onactions?: ((actions: readonly UserAction[]) => void) | undefined
     onnext?: () => void
     /** Called when selecting a message has paused playback. A live view must then stop following new events. */
@@ -144,9 +144,9 @@
 
 <!-- Each sentence is a new element: if only its parts changed, screen readers would read them one by one and skip some. The outer
      element has no accessible name, because that would be read before every sentence. -->
-{#snippet said(words: string)}
+{#snippet said(text: string)}
   <span class="said"
-    >{#key words}<span class="said"><UserText {words} /></span>{/key}</span
+    >{#key text}<span class="said"><UserText {text} /></span>{/key}</span
   >
 {/snippet}
 
@@ -154,16 +154,16 @@
   <div class="messages"><MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} /></div>
 {/snippet}
 
-<section class="lab {place} {shown}" class:inspecting={selection.subject !== null} aria-label={WORDS.viewer} bind:this={root}>
+<section class="lab {place} {shown}" class:inspecting={selection.subject !== null} aria-label={VIEWER.viewer} bind:this={root}>
   {@render guide?.()}
-  <section class="water" aria-label={WORDS.mesh} bind:offsetHeight={waterHeight}>
+  <section class="water" aria-label={VIEWER.mesh} bind:offsetHeight={waterHeight}>
     <Background />
-    {#if shown === 'words'}
+    {#if shown === 'text'}
       <Transcript {playhead} {clock} />
     {:else}
       <div class="clock">
-        <span role="timer" dir="ltr" aria-label={WORDS.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
-        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{WORDS.fullSpeed}</button>
+        <span role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
+        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{VIEWER.fullSpeed}</button>
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
       <div class="legend"><Legend {frame} /></div>
@@ -191,14 +191,14 @@
       {quiet}
       {over}
       {onnext}
-      tools={onactions === undefined || shown === 'words' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
+      tools={onactions === undefined || shown === 'text' ? null : { open: isToolsOpen, toggle: () => (isToolsOpen = !isToolsOpen) }}
     />
     <!-- At full speed there are too many sentences, so none are announced. -->
-    <p class="moment" role="status" aria-label={WORDS.now} aria-live={isFlying ? 'off' : 'polite'}>
-      {@render said(quoted(playhead.told.at(playhead.sentence)?.text ?? ''))}
+    <p class="moment" role="status" aria-label={VIEWER.now} aria-live={isFlying ? 'off' : 'polite'}>
+      {@render said(quoted(playhead.sentences.at(playhead.sentence)?.text ?? ''))}
     </p>
     <p class="hide" aria-live="polite">
-      {@render said(isFlying ? (playhead.told.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
+      {@render said(isFlying ? (playhead.sentences.findLast(({ kind }) => kind === 'leader' || kind === 'elected')?.text ?? '') : '')}
     </p>
   </div>
   <div class="details">
@@ -223,12 +223,12 @@
         </div>
       </div>
     {/if}
-    {#if side}{@render side()}{:else}<section class="side" aria-label={WORDS.logs}><Logs {participants} {frame} /></section>{/if}
+    {#if side}{@render side()}{:else}<section class="side" aria-label={VIEWER.logs}><Logs {participants} {frame} /></section>{/if}
   </div>
   <!-- A selected node keeps the focus, so that more can be selected. This tells screen readers where its fields are. -->
   <p class="hide" aria-live="polite">{@render said(selectedName === null ? '' : INSPECTOR.shows(selectedName))}</p>
   {#if place === 'window'}
-    <section class="time" aria-label={WORDS.timeline}><Timeline timeline={source.timeline} until={source.until} {playhead} /></section>
+    <section class="time" aria-label={VIEWER.timeline}><Timeline timeline={source.timeline} until={source.until} {playhead} /></section>
   {/if}
 </section>
 
@@ -489,7 +489,7 @@
       line-height: 1.5;
     }
     /* The transcript already contains the current sentence. */
-    .window.words .moment {
+    .window.text .moment {
       display: none;
     }
     .window .side {

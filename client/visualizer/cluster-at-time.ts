@@ -19,8 +19,8 @@ export function clusterViewAt(frame: ClusterFrame, view: ClusterView, tabOf: (no
   const hasMajority = own === undefined || reachesMajority(frame, own)
   // With two leaders, take the newer one. Without a majority, a stale leader may still consider itself leader.
   const leader = known.find(({ node }) => node.id === leaderIn(frame)?.id)?.tab.id ?? null
-  const mood = hasMajority ? (leader === null ? 'choosing' : 'agree') : 'too-few'
-  return { ...view, tabs: known.map(({ tab }) => tab), leader: hasMajority ? leader : null, mood }
+  const health = hasMajority ? (leader === null ? 'choosing' : 'agree') : 'too-few'
+  return { ...view, tabs: known.map(({ tab }) => tab), leader: hasMajority ? leader : null, health }
 }
 
 function tabAt(tab: Tab, node: DrawnNode): Tab {

@@ -8,7 +8,7 @@ import { isolate } from '../ui/messages/user-text.ts'
 import type { MessageKind } from './messages.ts'
 import { visualizerTexts } from './i18n/texts.svelte.ts'
 
-export const WORDS = visualizerTexts('viewer')
+export const VIEWER = visualizerTexts('viewer')
 /** Texts for the live view of a list's real tabs. */
 export const REAL = visualizerTexts('real')
 export const TABLE = visualizerTexts('table')
@@ -18,16 +18,16 @@ export const MARKS = visualizerTexts('marks')
 export const GUIDE = visualizerTexts('guide')
 export const FILES = visualizerTexts('files')
 /** Narration of recordings and scenarios. */
-export const NARRATION = visualizerTexts('says')
+export const NARRATION = visualizerTexts('narration')
 const ROLES = visualizerTexts('roles')
-const STATUS = visualizerTexts('standing')
+const STATUS = visualizerTexts('status')
 const OUTLINE = visualizerTexts('outline')
 const EDITS = visualizerTexts('edits')
 
-export function displayModes(): readonly { readonly value: 'picture' | 'words'; readonly words: string }[] {
+export function displayModes(): readonly { readonly value: 'picture' | 'text'; readonly label: string }[] {
   return [
-    { value: 'picture', words: WORDS.picture },
-    { value: 'words', words: WORDS.words },
+    { value: 'picture', label: VIEWER.picture },
+    { value: 'text', label: VIEWER.text },
   ]
 }
 
@@ -144,8 +144,8 @@ export function describeOpening(frame: ClusterFrame, name: (id: NodeId) => strin
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
 export function messageLabel(is: MessageKind): string {
   if (is === 'snapshot') return NARRATION.snapshot.label
-  const words = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
-  return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : words[is]
+  const labels = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
+  return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : labels[is]
 }
 
 /** Legend labels for vote messages. A pre-vote gets different labels, because it promises nothing. Null if no node is campaigning. */

@@ -48,10 +48,10 @@ function markOf(action: UserAction, at: Millis, timeline: RecordingTimeline): st
   return action.do === 'resume' || action.do === 'add' ? null : MARKS[action.do]
 }
 
-export function marksOf(timeline: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly words: string }[] {
+export function marksOf(timeline: RecordingTimeline, until: Millis): readonly { readonly at: Millis; readonly label: string }[] {
   return timeline.events.flatMap((event) => {
-    const words = event.is === 'deed' && event.at <= until ? markOf(event.deed, event.at, timeline) : null
-    return words === null ? [] : [{ at: event.at, words }]
+    const label = event.is === 'deed' && event.at <= until ? markOf(event.deed, event.at, timeline) : null
+    return label === null ? [] : [{ at: event.at, label }]
   })
 }
 

@@ -4,7 +4,7 @@ import type { Index } from '../../shared/raft/types.ts'
 
 export type DrawnCell =
   /** `snapshot`: the last index of this cell if a snapshot covers all of it, or else null. */
-  | { readonly is: 'early'; readonly words: string; readonly under: boolean; readonly snapshot: Index | null }
+  | { readonly is: 'early'; readonly label: string; readonly under: boolean; readonly snapshot: Index | null }
   /** `begins`: the first visible entry of its term, which is labelled with the word "Term". */
   | { readonly is: 'entry'; readonly index: Index; readonly cell: Cell; readonly committed: boolean; readonly begins: boolean }
   | { readonly is: 'room'; readonly nth: number }
@@ -42,7 +42,7 @@ export function stripOf({ log, commitIndex, snapshotIndex = 0 }: DrawnNode, widt
   const early = log.first + from - 1
   const [left, snapshot] = [spaceAfter(early), early <= snapshotIndex ? early : null]
   const entries = drawnFrom(log, from, commitIndex)
-  const first: readonly DrawnCell[] = early < 1 ? [] : [{ is: 'early', words: rangeLabel(early), under: early <= commitIndex, snapshot }]
+  const first: readonly DrawnCell[] = early < 1 ? [] : [{ is: 'early', label: rangeLabel(early), under: early <= commitIndex, snapshot }]
   const free = Math.max(0, Math.floor((left - GAP - lengthOf(entries)) / (PLAIN + GAP)))
   const cells = [...first, ...entries, ...Array.from({ length: free }, (_, nth): DrawnCell => ({ is: 'room', nth }))]
   return { cells, commit: Math.max(0, lengthOf(cells.filter(isCommitted))) }

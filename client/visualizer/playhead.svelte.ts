@@ -71,7 +71,7 @@ export class Playhead {
    * The time to announce to screen readers. During playback it is that of the last sentence: a change on every frame would make them drop
    * the sentences.
    */
-  get toldAt(): Millis {
+  get sentenceAt(): Millis {
     return this.#runs === 'no' ? this.#at : (this.#source.stops[this.#stop]?.at ?? this.#at)
   }
 
@@ -84,7 +84,7 @@ export class Playhead {
   }
 
   /** True if a later stop has something new to read. */
-  get hasNews(): boolean {
+  get hasEventsAhead(): boolean {
     return this.#source.stops.some((_, nth) => nth > this.#stop && !this.#isRepeated(nth))
   }
 
@@ -92,13 +92,13 @@ export class Playhead {
     return this.#stop
   }
 
-  /** The index of the current sentence in `told`. */
+  /** The index of the current sentence in `sentences`. */
   get sentence(): number {
     return this.#source.stops[this.#stop]?.sentence ?? 0
   }
 
-  readonly told = $derived.by((): readonly Sentence[] =>
-    this.#source.told.slice(0, (this.#source.stops[this.#furthest]?.sentence ?? 0) + 1),
+  readonly sentences = $derived.by((): readonly Sentence[] =>
+    this.#source.sentences.slice(0, (this.#source.stops[this.#furthest]?.sentence ?? 0) + 1),
   )
 
   toggle(): void {
@@ -162,7 +162,7 @@ export class Playhead {
   stay(): void {
     const [runs, here] = [this.#runs, this.#currentSentence]
     const isNear = (at: Millis): boolean => here !== null && Math.abs(at - here.at) < MOVED_MS
-    const same = this.#source.told.filter(({ at, text }) => text === here?.text && isNear(at))
+    const same = this.#source.sentences.filter(({ at, text }) => text === here?.text && isNear(at))
     const [again] = same.toSorted((a, b) => Math.abs(a.at - here!.at) - Math.abs(b.at - here!.at))
     this.go(again === undefined ? this.#at : again.at + (this.#at - here!.at))
     if (runs === 'on') this.play()
@@ -170,7 +170,7 @@ export class Playhead {
   }
 
   #rememberSentence(): void {
-    this.#currentSentence = this.#source.told[this.#source.stops[this.#stop]?.sentence ?? -1] ?? null
+    this.#currentSentence = this.#source.sentences[this.#source.stops[this.#stop]?.sentence ?? -1] ?? null
   }
 
   /** Allows seeking anywhere in the recording. With `isLive`, also seeks to the end. */
@@ -182,8 +182,8 @@ export class Playhead {
 
   /** The next stop with something new. A repeated round of heartbeats counts only if nothing else follows. */
   #nextNewStop(stop: number): number {
-    const news = this.#source.stops.findIndex((_, nth) => nth > stop && !this.#isRepeated(nth))
-    return news < 0 ? stop + 1 : news
+    const notable = this.#source.stops.findIndex((_, nth) => nth > stop && !this.#isRepeated(nth))
+    return notable < 0 ? stop + 1 : notable
   }
 
   #isRepeated(stop: number): boolean {

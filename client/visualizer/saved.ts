@@ -9,7 +9,7 @@ import { RecordingTranscript } from './transcript.ts'
 export class SavedSource implements Source {
   readonly timeline: RecordingTimeline
   readonly until: Millis
-  readonly told: readonly Sentence[]
+  readonly sentences: readonly Sentence[]
   readonly stops: readonly PlaybackStop[]
   readonly isWhole = true
 
@@ -18,8 +18,8 @@ export class SavedSource implements Source {
     this.until = this.timeline.ends
     const story = new RecordingTranscript(this.timeline, null)
     story.read()
-    const { told, stops } = story.until(this.until)
-    this.told = told
+    const { sentences, stops } = story.until(this.until)
+    this.sentences = sentences
     this.stops = stops
   }
 

@@ -10,7 +10,7 @@ export interface Source {
   readonly until: Millis
   /** All times with something new to read, in order. The first is the start of the timeline. */
   readonly stops: readonly PlaybackStop[]
-  readonly told: readonly Sentence[]
+  readonly sentences: readonly Sentence[]
   /** The recording is complete and will not grow. */
   readonly isWhole?: true
   /** Hints that playback is at `at` and will continue, so the source should extend the timeline. */
@@ -19,7 +19,7 @@ export interface Source {
 
 export interface PlaybackStop {
   readonly at: Millis
-  /** The index in `told` of the current sentence. */
+  /** The index in `sentences` of the current sentence. */
   readonly sentence: number
   /** The index of the current scenario step. 0 without a scenario. */
   readonly chapter: number

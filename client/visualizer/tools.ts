@@ -6,7 +6,7 @@ import type { ToolIconName } from './icons.ts'
 
 export interface Tool {
   readonly sign: ToolIconName
-  readonly words: string
+  readonly label: string
   /** Empty if the tool cannot be used on these nodes. */
   readonly actions: readonly UserAction[]
 }
@@ -36,25 +36,25 @@ export function toolsFor(
     nodes.map((node) => ({ do: what, node }))
   return {
     ofBoats: [
-      { sign: 'part', words: TOOLS.partition, actions: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
-      { sign: 'cut', words: TOOLS.cut, actions: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
+      { sign: 'part', label: TOOLS.partition, actions: ids.length > 0 && others.length > 0 ? [{ do: 'cut', some: ids, others }] : [] },
+      { sign: 'cut', label: TOOLS.cut, actions: ids.length === 2 ? [{ do: 'cut', some: [ids[0]!], others: [ids[1]!] }] : [] },
       paused.length > 0
-        ? { sign: 'play', words: TOOLS.resume, actions: each(paused, 'resume') }
-        : { sign: 'pause', words: TOOLS.pause, actions: each(up, 'pause') },
+        ? { sign: 'play', label: TOOLS.resume, actions: each(paused, 'resume') }
+        : { sign: 'pause', label: TOOLS.pause, actions: each(up, 'pause') },
       {
         sign: 'slow',
-        words: areSlow ? TOOLS.quick : TOOLS.slow,
+        label: areSlow ? TOOLS.quick : TOOLS.slow,
         actions: ids.map((node) => ({ do: 'slow', node, by: areSlow ? 0 : SLOW_MS })),
       },
       away.length > 0
-        ? { sign: 'open', words: TOOLS.open, actions: each(away, 'open') }
-        : { sign: 'crash', words: TOOLS.crash, actions: each(running, 'crash') },
-      { sign: 'leave', words: TOOLS.leave, actions: each(running, 'leave') },
-      { sign: 'plus', words: TOOLS.add, actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
+        ? { sign: 'open', label: TOOLS.open, actions: each(away, 'open') }
+        : { sign: 'crash', label: TOOLS.crash, actions: each(running, 'crash') },
+      { sign: 'leave', label: TOOLS.leave, actions: each(running, 'leave') },
+      { sign: 'plus', label: TOOLS.add, actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
     ],
     ofAll: [
-      { sign: 'lose', words: losing ? TOOLS.loseNone : TOOLS.lose, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
-      { sign: 'mend', words: TOOLS.mend, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
+      { sign: 'lose', label: losing ? TOOLS.loseNone : TOOLS.lose, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
+      { sign: 'mend', label: TOOLS.mend, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
     ],
   }
 }

@@ -46,8 +46,8 @@ export class RecordingTranscript {
   }
 
   /** The sentences and playback stops up to that time. */
-  until(until: Millis): { readonly told: readonly Sentence[]; readonly stops: readonly PlaybackStop[] } {
-    const told: Sentence[] = []
+  until(until: Millis): { readonly sentences: readonly Sentence[]; readonly stops: readonly PlaybackStop[] } {
+    const transcript: Sentence[] = []
     const stops: PlaybackStop[] = []
     const sentences = [openingOf(this.#began, this.#name), ...this.#narrator.sentences]
     const chapters = displayTimes(this.chapters.slice(1), sentences).map((at, nth) => ({ at, chapter: nth + 1 }))
@@ -56,32 +56,34 @@ export class RecordingTranscript {
       for (let next = chapters[0]; next !== undefined && next.at < end; next = chapters[0]) {
         chapters.shift()
         chapter = next.chapter
-        stops.push({ at: next.at, sentence: told.length - 1, chapter, halts: next.at > this.#timeline.begins })
+        stops.push({ at: next.at, sentence: transcript.length - 1, chapter, halts: next.at > this.#timeline.begins })
       }
     }
     for (const sentence of sentences) {
       addStepsBefore(sentence.at)
       // Repeated rounds of heartbeats are mentioned once.
-      if (sentence.kind !== 'heartbeat' || told.at(-1)?.text !== sentence.text) told.push(sentence)
+      if (sentence.kind !== 'heartbeat' || transcript.at(-1)?.text !== sentence.text) transcript.push(sentence)
       const isNew = stops.length > 0 && chapters[0]?.at === sentence.at
       if (isNew) chapter = chapters.shift()!.chapter
-      stops.push({ at: sentence.at, sentence: told.length - 1, chapter, halts: isNew })
+      stops.push({ at: sentence.at, sentence: transcript.length - 1, chapter, halts: isNew })
     }
     addStepsBefore(Infinity)
     // Later events affect which sentences are merged, so they are processed first and filtered out here.
-    return { told: told.filter(({ at }) => at <= until), stops: stops.filter(({ at }) => at <= until) }
+    return { sentences: transcript.filter(({ at }) => at <= until), stops: stops.filter(({ at }) => at <= until) }
   }
 }
 
 /** When to show each step. A question must precede its outcome, and an inspected message must be in flight, so those are never delayed. */
-function displayTimes(steps: readonly ReachedStep[], told: readonly Sentence[]): readonly Millis[] {
-  const times = steps.map(({ since, question, inspect }) => (question === null && inspect === null ? snapToSentence(since, told) : since))
+function displayTimes(steps: readonly ReachedStep[], transcript: readonly Sentence[]): readonly Millis[] {
+  const times = steps.map(({ since, question, inspect }) =>
+    question === null && inspect === null ? snapToSentence(since, transcript) : since,
+  )
   return times.map((_, nth) => Math.min(...times.slice(nth)))
 }
 
 /** When to show a step that begins at `at`: together with a sentence that closely follows, if there is one. */
-function snapToSentence(at: Millis, told: readonly Sentence[]): Millis {
-  return told.find((sentence) => sentence.at >= at && sentence.at <= at + TOGETHER_MS)?.at ?? at
+function snapToSentence(at: Millis, transcript: readonly Sentence[]): Millis {
+  return transcript.find((sentence) => sentence.at >= at && sentence.at <= at + TOGETHER_MS)?.at ?? at
 }
 
 /** The sentence that describes the first frame. */

@@ -35,7 +35,7 @@ export interface HostOptions {
   /** Rooms only. With it, a leader runs a read for each newcomer (O25). */
   readonly roomClock?: SharedClock | undefined
   /** Gives a command a short label, for cluster panels. */
-  readonly words?: CommandLabeler | undefined
+  readonly labelOf?: CommandLabeler | undefined
   /** False for guests. */
   readonly votes: boolean
   readonly settings: Settings

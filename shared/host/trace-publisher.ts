@@ -42,7 +42,7 @@ export class TracePublisher {
   #ownPanel: Panel | null = null
 
   constructor(host: WatchedHost) {
-    const label = (bytes: Uint8Array): string => host.options.words?.(bytes) ?? ''
+    const label = (bytes: Uint8Array): string => host.options.labelOf?.(bytes) ?? ''
     this.#host = host
     this.#electionHistory = new ElectionHistory(label, () => host.options.clock.now())
     this.#recorder = new Recorder(label)

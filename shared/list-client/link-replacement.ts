@@ -161,9 +161,9 @@ export class LinkReplacement {
   /** Call whenever the client may have changed, also within a node's step. */
   update(): void {
     this.#markers?.update(this.#replaced.successor, this.#client.replica.link.predecessors)
-    const hasNews = this.isReplaced && this.#replacedAt === null
-    if (hasNews) this.#replacedAt = this.#options.clock.now()
-    if (hasNews || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
+    const isNewlyReplaced = this.isReplaced && this.#replacedAt === null
+    if (isNewlyReplaced) this.#replacedAt = this.#options.clock.now()
+    if (isNewlyReplaced || (this.#cancelTick === null && this.#hasWork)) this.#schedule(0)
   }
 
   close(): void {

@@ -91,7 +91,7 @@ export interface ListMember {
   /** True if it belongs to this browser. */
   readonly isHere: boolean
   /** The member's person, according to the tab that lent this list. Null if unknown. */
-  readonly told: Person | null
+  readonly reported: Person | null
 }
 
 /** Empty if this tab has no copy. */
@@ -102,7 +102,7 @@ export function membersIn({ host }: Hosting): readonly ListMember[] {
   return membersOf(configurationOf(main)).map(({ node, machine }) => ({
     node,
     isHere: machine === options.machine,
-    told: reportedPerson(node),
+    reported: reportedPerson(node),
   }))
 }
 

@@ -47,9 +47,9 @@ export function listRecoveryStrategy(replication: ReplicaSettings, watch: ListWa
   }
   return {
     empty: () => new ListReplica(replication),
-    content(news) {
-      const applied = (command: AppliedCommand): unknown => news.isNew(command) && watch.applied?.(command)
-      const united = (copies: AppliedUnion): unknown => news.isBehind || watch.handleUnion?.(copies)
+    content(unreported) {
+      const applied = (command: AppliedCommand): unknown => unreported.isNew(command) && watch.applied?.(command)
+      const united = (copies: AppliedUnion): unknown => unreported.isBehind || watch.handleUnion?.(copies)
       const replica = new ListReplica(replication, applied, united)
       return { ...watch, replica, filler: SKIP, tooLong: { ok: false, reason: 'too-long' }, labelOf: commandLabel }
     },

@@ -60,9 +60,9 @@ export function checkQuorumTime(node: RaftNode): Millis {
  * A member that has not replied for this long counts as silent. The limit grows with the member's own round trip, which may be longer than
  * any voter's.
  */
-export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: told }: Progress): Millis {
+export function silentAfter({ settings, pace, rests }: RaftNode, { measured, pace: reportedPace }: Progress): Millis {
   const own = measured === null ? 0 : requiredTimeout(settings, measured)
-  const ordinary = paced({ settings, pace: Math.max(pace, told, clampPace(settings, own)) }, settings.electionMax)
+  const ordinary = paced({ settings, pace: Math.max(pace, reportedPace, clampPace(settings, own)) }, settings.electionMax)
   return rests ? ordinary + 2 * IDLE_HEARTBEAT : ordinary
 }
 

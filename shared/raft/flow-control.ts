@@ -134,15 +134,15 @@ export function adjustWindow(
   const took = now - sentAt
   const isCurrent = sentAt >= flow.narrowedAt
   if (flow.window === 0) return isCurrent ? { ...flow, window: windowMin, leastTook: took } : flow
-  const told = took < flow.leastTook ? { ...flow, leastTook: took } : flow
+  const sampled = took < flow.leastTook ? { ...flow, leastTook: took } : flow
   // With less than half of the window in use, a prompt ack does not show that more would fit.
-  if (2 * bytesUnderWay < flow.window) return told
-  const room = 1 - (took - told.leastTook) / heartbeat
-  if (room >= 0) return { ...told, window: Math.min(flow.window + Math.floor(bytes * room), windowMax(settings)) }
+  if (2 * bytesUnderWay < flow.window) return sampled
+  const room = 1 - (took - sampled.leastTook) / heartbeat
+  if (room >= 0) return { ...sampled, window: Math.min(flow.window + Math.floor(bytes * room), windowMax(settings)) }
   // Halve at most once per round trip: further acks may belong to messages sent before the window shrank.
-  if (!isCurrent) return told
-  if (flow.window > windowMin) return { ...told, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
-  return now - flow.measuredAt < MEASURE_EVERY * took ? told : { ...told, window: 0, narrowedAt: now, measuredAt: now }
+  if (!isCurrent) return sampled
+  if (flow.window > windowMin) return { ...sampled, window: Math.max(Math.floor(flow.window / 2), windowMin), narrowedAt: now }
+  return now - flow.measuredAt < MEASURE_EVERY * took ? sampled : { ...sampled, window: 0, narrowedAt: now, measuredAt: now }
 }
 
 function windowMax({ windowMin, appendBytes, appendsInFlight }: FlowLimits): number {

@@ -33,10 +33,11 @@ export class CommandRunner {
   }
 
   /** A command that throws changes nothing. */
-  run(state: unknown, { name, argument, by }: RoomCall, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
-    if (name === '') return { state, answer: [0], told }
-    if (!Object.hasOwn(this.#rules.commands, name)) return { state, answer: [1, `This version of the app has no command ${name}.`], told }
-    const now = this.#clock.now(told)
+  run(state: unknown, { name, argument, by }: RoomCall, lastNow: Millis): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
+    if (name === '') return { state, answer: [0], lastNow }
+    if (!Object.hasOwn(this.#rules.commands, name))
+      return { state, answer: [1, `This version of the app has no command ${name}.`], lastNow }
+    const now = this.#clock.now(lastNow)
     let isNowRead = false
     const context = {
       by,
@@ -47,10 +48,10 @@ export class CommandRunner {
     }
     try {
       const { state: next, answer }: Edited<unknown> = edit(state, (draft) => call(this.#rules, name, draft, argument, context))
-      return { state: next, answer: answer === undefined ? [0] : [0, answer], told: isNowRead ? now : told }
+      return { state: next, answer: answer === undefined ? [0] : [0, answer], lastNow: isNowRead ? now : lastNow }
     } catch (error) {
       this.#rules.onCommandError?.(error)
-      return { state, answer: refusalOf(error), told }
+      return { state, answer: refusalOf(error), lastNow }
     }
   }
 
@@ -63,9 +64,9 @@ export class CommandRunner {
   }
 
   /** Rethrows the task's exception. The time always counts as read, so that no later command sees a time before the timer's. */
-  runTask(state: unknown, { name, run }: ScheduledTask, told: Millis): { state: unknown; answer: RoomAnswer; told: Millis } {
-    const now = this.#clock.now(told)
-    return { state: edit(state, (draft) => run(draft, { by: '', now })).state, answer: [0, name], told: now }
+  runTask(state: unknown, { name, run }: ScheduledTask, lastNow: Millis): { state: unknown; answer: RoomAnswer; lastNow: Millis } {
+    const now = this.#clock.now(lastNow)
+    return { state: edit(state, (draft) => run(draft, { by: '', now })).state, answer: [0, name], lastNow: now }
   }
 
   upgraded([state, , version]: RoomValue): unknown {

@@ -13,7 +13,7 @@ import { isAnswer, readCompleted, type Logged, type RoomAnswer } from './payload
  * The replicated value: the app's state, the latest `now` that a command read, the app version that last changed the state, and the room's
  * own bookkeeping, which stays null in format 1.
  */
-export type RoomValue = readonly [state: unknown, told: Millis, version: number, bookkeeping: Readonly<Branch> | null]
+export type RoomValue = readonly [state: unknown, lastNow: Millis, version: number, bookkeeping: Readonly<Branch> | null]
 
 /** The machine's state after a log entry. `parts` were logged since the last command, and belong to the next one. */
 export interface RoomPosition {

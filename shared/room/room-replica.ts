@@ -131,10 +131,10 @@ export class RoomReplica extends HostedReplica<RoomAnswer> {
       const upgrade = kept[2] === this.#rules.version ? noUpgrade(kept) : this.#upgradeOf(kept).change
       if (isDueCommand(given)) task = this.#runner.dueTask(upgrade.value)
       const [before, runner] = [upgrade.value[0], this.#runner]
-      const { state, answer, told } = task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
+      const { state, answer, lastNow } = task === null ? runner.run(before, given, kept[1]) : runner.runTask(before, task, kept[1])
       const handled = task?.handled ?? kept[3]
       const bookkeeping = handled && withoutMovedTimers(this.#rules, state, handled)
-      return this.#toEntries(kept, upgrade, given, [state, told, this.#rules.version, bookkeeping], answer)
+      return this.#toEntries(kept, upgrade, given, [state, lastNow, this.#rules.version, bookkeeping], answer)
     } catch (error) {
       const refusal = refusalOf(error)
       if (task !== null) this.#rules.report?.(`${task.name} failed: ${refusal[1]}`, error)

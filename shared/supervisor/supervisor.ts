@@ -63,7 +63,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
 
   private constructor(options: SupervisorOptions, identity: TabIdentity, setup: ReplicaSetup<R, M>, changed: () => void) {
     const { machine, person, session, held } = identity
-    const { replica, labelOf: words } = setup
+    const { replica, labelOf } = setup
     this.#options = options
     this.#changed = changed
     this.#identity = identity
@@ -78,7 +78,7 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
     this.#sessions = new AbandonedSessions(options, this.#held, this.proposals, replica)
     this.host = new Host(
       options.hasPeerInCluster === true ? (options.cluster ?? null) : null,
-      { ...options, machine, person, words, votes: options.locks !== null, replica, proposals: this.proposals },
+      { ...options, machine, person, labelOf, votes: options.locks !== null, replica, proposals: this.proposals },
       {
         changed,
         clusterDiscovered: () => void this.#join(),

@@ -18,7 +18,7 @@ export async function startNostrRelay(): Promise<{ readonly url: string; close()
   await once(server, 'listening')
   /** The topics of each subscription. */
   const wanted = new Map<WebSocket, Map<string, readonly string[]>>()
-  const send = (socket: WebSocket, ...words: readonly unknown[]): void => socket.send(JSON.stringify(words))
+  const send = (socket: WebSocket, ...message: readonly unknown[]): void => socket.send(JSON.stringify(message))
   const publish = (event: NostrEvent): void => {
     const topics = event.tags.map(([, topic]) => topic!)
     for (const [socket, subscriptions] of wanted)

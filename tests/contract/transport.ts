@@ -56,11 +56,11 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
     title: 'a message of any size up to the limit arrives whole',
     async play(environment) {
       const [a, b] = await linked(environment)
-      const words = [bytesOf(''), bytesOf('x'), bytesOf('x'.repeat(9_999))]
+      const payloads = [bytesOf(''), bytesOf('x'), bytesOf('x'.repeat(9_999))]
       for (const size of [16_374, 16_375, 16_376, 16_383, 16_384, 32_750, 32_751, 300_000, LIMITS.messageBytes])
-        words.push(`pattern:${size}`)
-      for (const message of words) await deliver(a, b, message)
-      same([...new Set(b.messagesFrom(a))], words, 'what came')
+        payloads.push(`pattern:${size}`)
+      for (const message of payloads) await deliver(a, b, message)
+      same([...new Set(b.messagesFrom(a))], payloads, 'what came')
     },
   },
   {
@@ -156,7 +156,7 @@ export const transportScenarios: readonly ContractScenario<TransportEnvironment>
     async play(environment) {
       const [a, b] = await linked(environment)
       await a.call('refuse', b.id, 'another cluster – “über”')
-      await b.until('is told', (told) => told.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'))
+      await b.until('is told', (events) => events.some((event) => event.type === 'refused' && event.reason === 'another cluster – “über”'))
       await Promise.all([b.untilDown(a), a.untilDown(b)])
       const c = await ObservedTab.opened(environment)
       await Promise.all([a.untilUp(c), b.untilUp(c), c.untilUp(a), c.untilUp(b)])

@@ -30,7 +30,7 @@ test.skipIf(!isPosix)("without a leader, a second tab takes over the node and th
     await second.row('Tent').waitFor()
     await left.close()
     await scenario.until('the waiting edit is there', async () => (await second.shown()).length === 2)
-    expect((await second.shown()).map(({ text, standing }) => [text, standing])).toEqual([
+    expect((await second.shown()).map(({ text, status }) => [text, status])).toEqual([
       ['Tent', 'agreed'],
       ['Rope', 'pending'],
     ])

@@ -15,22 +15,22 @@ test('E26, K6: tabs of the same browser detect a crashed tab through its Web Loc
     const recordings = await Promise.all(
       [near!, far!].map((tab) =>
         tab.page.evaluateHandle(() => {
-          const words: string[] = []
+          const hints: string[] = []
           window.flotilla.transitions((seen) => {
             if (seen.type !== 'stepped') return
-            for (const input of seen.inputs) if (input.type === 'gone') words.push(`${input.nodes.join()} ${input.isCertain}`)
+            for (const input of seen.inputs) if (input.type === 'gone') hints.push(`${input.nodes.join()} ${input.isCertain}`)
           })
-          return words
+          return hints
         }),
       ),
     )
     await dying!.crash()
-    const words = (): Promise<readonly string[][]> => Promise.all(recordings.map((one) => one.jsonValue()))
+    const hints = (): Promise<readonly string[][]> => Promise.all(recordings.map((one) => one.jsonValue()))
     await scenario.until('both tabs have detected the crash', async () => {
-      const [byLock, byServer] = await words()
+      const [byLock, byServer] = await hints()
       return byLock!.includes(`${id} true`) && byServer!.includes(`${id} false`)
     })
-    expect((await words())[1]).not.toContain(`${id} true`)
+    expect((await hints())[1]).not.toContain(`${id} true`)
     // The leader may be the crashed tab's node, if the other tab of that browser has adopted it.
     await scenario.until('both follow a leader', async () => {
       const [one, other] = await Promise.all([near!, far!].map((tab) => tab.status()))

@@ -116,9 +116,9 @@ async function watchAll(scenario: Scenario, observer: Tab, tabs: readonly Tab[])
 function tellsElection(all: readonly string[], before: number): boolean {
   const text = all.join('\n')
   const terms = Array.from(text.matchAll(/leads term (\d+)/g), ([, term]) => Number(term)).filter((term) => term > before)
-  const isTold = (term: number): boolean =>
+  const isNarrated = (term: number): boolean =>
     text.includes(`requests votes for term ${term}.`) && new RegExp(`votes? for .* in term ${term}\\.`).test(text)
-  return text.includes('is gone') && terms.some(isTold)
+  return text.includes('is gone') && terms.some(isNarrated)
 }
 
 test("after the leader's tab closes, the cluster panel narrates the candidacy, the votes and the new leader", () =>
@@ -191,8 +191,8 @@ test("on a practice list the lab tools partition and pause real tabs, and a paus
       return all.some(({ id, role }) => role === 'leader' && id !== old)
     })
     for (const tab of tabs) {
-      const words = (await tab.status())!.id === old ? 'Only you right now' : '2 of 3 tabs connected'
-      await tab.page.getByRole('button', { name: `Cluster: ${words}` }).waitFor()
+      const text = (await tab.status())!.id === old ? 'Only you right now' : '2 of 3 tabs connected'
+      await tab.page.getByRole('button', { name: `Cluster: ${text}` }).waitFor()
     }
     await first.page.getByRole('button', { name: 'Repair all' }).click()
     await scenario.leader(tabs)
@@ -247,21 +247,23 @@ test("a saved recording has the same sequence of states as each tab's own transi
     })
     for (const tab of tabs) {
       await tab.page.evaluate(() => {
-        const told: [string, string][] = []
-        Object.assign(window, { told })
+        const reported: [string, string][] = []
+        Object.assign(window, { reported })
         window.flotilla.transitions((transition) => {
           if (transition.type !== 'stepped') return
           const { currentTerm, role, commitIndex } = transition.after
-          told.push([transition.node, `${role.name} of ${currentTerm}, ${commitIndex} committed`])
+          reported.push([transition.node, `${role.name} of ${currentTerm}, ${commitIndex} committed`])
         })
       })
     }
     for (const text of ['Tent', 'Stove', 'Rope']) await others[0]!.page.evaluate((text) => window.flotilla.add(text), text)
     await scenario.agree(tabs)
-    const told = await Promise.all(tabs.map(({ page }) => page.evaluate(() => (window as unknown as { told: [string, string][] }).told)))
+    const reported = await Promise.all(
+      tabs.map(({ page }) => page.evaluate(() => (window as unknown as { reported: [string, string][] }).reported)),
+    )
     await scenario.until('the recording has caught up', async () => {
       const seen = await statesOf()
-      return told.every((of) => {
+      return reported.every((of) => {
         const [node] = of[0]!
         const own = withoutRepeats(of.map(([, state]) => state))
         return seen.get(node)?.join('; ').includes(own.join('; ')) === true

@@ -55,7 +55,7 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       expect(local.ok && local.items.map(({ text }) => text)).toEqual(['Before'])
       let isAnswered = false
       void late.then(() => (isAnswered = true))
-      expect((await few[1]!.shown()).find(({ text }) => text === 'Few 2')?.standing).toBe('pending')
+      expect((await few[1]!.shown()).find(({ text }) => text === 'Few 2')?.status).toBe('pending')
 
       for (const [i, tab] of many.entries()) await tab.add(`Many ${i + 1}`)
       expect((await scenario.agree(many)).toSorted()).toEqual(['Before', 'Many 1', 'Many 2', 'Many 3'])
@@ -71,11 +71,11 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       await reloaded.page.getByRole('button', { name: 'Cluster: Only you right now' }).waitFor()
       await scenario.until('the tab has its old node id and shows its pending edit', async () => {
         const shown = await reloaded.shown()
-        return (await reloaded.status())?.id === id && shown.some(({ text, standing }) => text === 'Few 2' && standing === 'pending')
+        return (await reloaded.status())?.id === id && shown.some(({ text, status }) => text === 'Few 2' && status === 'pending')
       })
       expect((await reloaded.items()).map(({ text }) => text)).toEqual(['Before'])
 
-      const told = few[0]!.page.getByText('Reconnected. Your edit is agreed').first().waitFor()
+      const toast = few[0]!.page.getByText('Reconnected. Your edit is agreed').first().waitFor()
       signaling.isOn = true
       await few[0]!.heal()
       const read = await late
@@ -83,7 +83,7 @@ describe('§5.4: five tabs partitioned into three and two', () => {
       expect(seen, 'Q1: what was agreed elsewhere before').toEqual(expect.arrayContaining(['Before', 'Many 1', 'Many 2', 'Many 3']))
       const texts = await scenario.agree(tabs)
       expect(texts.toSorted()).toEqual(['Before', 'Few 1', 'Few 2', 'Many 1', 'Many 2', 'Many 3'])
-      await told
+      await toast
       await scenario.untilJoined(tabs)
     }))
 })

@@ -96,7 +96,7 @@ const paste = (field: Locator, text: string): Promise<void> =>
   }, text)
 
 const run = (content: string): string => `<w:r>${content}</w:r>`
-const words = (text: string): string => run(`<w:t>${text}</w:t>`)
+const textRun = (text: string): string => run(`<w:t>${text}</w:t>`)
 const paragraph = (...runs: readonly string[]): string => `<w:p>${runs.join('')}</w:p>`
 const TRIP_SHEET = [
   ['Item', 'Done'],
@@ -111,7 +111,7 @@ test('a web page is imported without loading or running anything, and so are the
       '<p style="text-decoration: line-through">Kite</p><p>Sail</p>'
     expect(await previewOf(page, { 'styled.html': styled })).toEqual(KITE_AND_SAIL)
 
-    const files = { 'a.org': '* TODO Rope', 'b.xlsx': workbook({ Trip: TRIP_SHEET }), 'c.docx': wordDocument(paragraph(words('Oar'))) }
+    const files = { 'a.org': '* TODO Rope', 'b.xlsx': workbook({ Trip: TRIP_SHEET }), 'c.docx': wordDocument(paragraph(textRun('Oar'))) }
     const data = { items: [], files: [await writeFolder(files)], dragOperationsMask: 1 }
     const session = await page.context().newCDPSession(page)
     for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
@@ -122,7 +122,7 @@ test('a web page is imported without loading or running anything, and so are the
 test('files with too many lines are refused and not drawn, and the front page creates a list from a workbook', () =>
   inList(async ({ page }) => {
     await expectTooManyLines(page, 'rows.csv', `Item,Done\n${numbered(39_000).join(',no\n')}`)
-    await expectTooManyLines(page, 'lines.docx', wordDocument(paragraph(words('Rope')).repeat(50_000)))
+    await expectTooManyLines(page, 'lines.docx', wordDocument(paragraph(textRun('Rope')).repeat(50_000)))
     await page.getByRole('link', { name: 'All lists' }).click()
     await page.getByRole('textbox', { name: 'Name a new list' }).waitFor()
     await expectTooManyLines(page, 'lines.txt', numbered(50_000).join('\n'))
@@ -143,20 +143,20 @@ test('a workbook with a sheet of more than 512 KiB is imported without a worker'
 
 test('a Word document is found through its relationships, with each text box once, and with hyphens, symbols and form checkboxes', () =>
   inList(async ({ page }) => {
-    const box = `<w:txbxContent>${paragraph(words('Rope'))}</w:txbxContent>`
+    const box = `<w:txbxContent>${paragraph(textRun('Rope'))}</w:txbxContent>`
     const field = (state: string): string => run(`<w:fldChar><w:ffData><w:checkBox>${state}</w:checkBox></w:ffData></w:fldChar>`)
     const body = [
       paragraph(
-        words('Tent'),
+        textRun('Tent'),
         run(`<mc:AlternateContent><mc:Choice>${box}</mc:Choice><mc:Fallback>${box}</mc:Fallback></mc:AlternateContent>`),
       ),
-      paragraph(words('Eggs 2'), run('<w:noBreakHyphen/>'), words('3')),
-      paragraph(run('<w:sym w:font="Wingdings" w:char="F0FE"/>'), words('Kite')),
-      paragraph(run('<w:sym w:font="Wingdings 2" w:char="00A3"/>'), words('Sail')),
-      paragraph(field('<w:default w:val="0"/><w:checked/>'), words('Oar')),
-      paragraph(field('<w:default w:val="1"/><w:checked w:val="0"/>'), words('Bait')),
-      paragraph(words('Map'), field('<w:default w:val="1"/>')),
-      paragraph(`<w:moveFrom>${words('Moved')}</w:moveFrom>`),
+      paragraph(textRun('Eggs 2'), run('<w:noBreakHyphen/>'), textRun('3')),
+      paragraph(run('<w:sym w:font="Wingdings" w:char="F0FE"/>'), textRun('Kite')),
+      paragraph(run('<w:sym w:font="Wingdings 2" w:char="00A3"/>'), textRun('Sail')),
+      paragraph(field('<w:default w:val="0"/><w:checked/>'), textRun('Oar')),
+      paragraph(field('<w:default w:val="1"/><w:checked w:val="0"/>'), textRun('Bait')),
+      paragraph(textRun('Map'), field('<w:default w:val="1"/>')),
+      paragraph(`<w:moveFrom>${textRun('Moved')}</w:moveFrom>`),
     ]
     const lines = await previewOf(page, { 'trip.docx': wordDocument(body.join(''), 'word/document2.xml') })
     expect(lines).toEqual(['Tent', 'Rope', 'Eggs 2\u20113', '✓Kite', 'Sail', '✓Oar', 'Bait', '✓Map'])

@@ -96,7 +96,7 @@ describe('peer links and the signaling server', () => {
     const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
     const sent = await a.page.evaluate(
-      async ([tab, words]) => {
+      async ([tab, payload]) => {
         const channels: string[] = []
         const { send } = RTCDataChannel.prototype as { readonly send: (this: RTCDataChannel, data: unknown) => void }
         RTCDataChannel.prototype.send = function (data: unknown) {
@@ -105,7 +105,7 @@ describe('peer links and the signaling server', () => {
         }
         // The lossy channel is used only after something has arrived on it.
         while (!channels.some((channel) => channel.startsWith('loose'))) {
-          probe.call('send', [tab, words, true])
+          probe.call('send', [tab, payload, true])
           await new Promise((resolve) => setTimeout(resolve, 20))
         }
         return channels
@@ -120,7 +120,7 @@ describe('peer links and the signaling server', () => {
     environment = new PageEnvironment(site)
     const [a, b] = [await environment.openWithHello(), await environment.openWithHello()]
     await Promise.all([until(a, isUp(b)), until(b, isUp(a))])
-    await a.page.evaluate(([tab, words]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, words]]])), [
+    await a.page.evaluate(([tab, payload]) => addEventListener('pagehide', () => probe.call('farewell', [[[tab, payload]]])), [
       b.id,
       bytesOf('I go'),
     ] as const)

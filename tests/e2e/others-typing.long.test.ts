@@ -13,10 +13,10 @@ test("two users editing one item see each other's flag and caret, and both edits
     const [ana, ben] = (await scenario.cluster(['A', 'B'], 'Dinner')) as [Tab, Tab]
     for (const text of ['Wine and cheese', 'Bread']) await ana.add(text)
     await scenario.agree()
-    const write = async (tab: Tab, text: string, key: 'Home' | 'End', words: string) => {
+    const write = async (tab: Tab, text: string, key: 'Home' | 'End', typed: string) => {
       await tab.row(text).getByText(text, { exact: true }).click()
       await tab.page.keyboard.press(key)
-      await tab.page.keyboard.type(words)
+      await tab.page.keyboard.type(typed)
     }
     const carets = (tab: Tab, text: string) => tab.row(text).locator('[data-caret]')
 
@@ -27,9 +27,9 @@ test("two users editing one item see each other's flag and caret, and both edits
       .waitFor()
     await expect.poll(() => carets(ben, 'Bread').count()).toBe(0)
     // Ana typed at the start. Ben does not see her text yet, so her caret must be at the start of the old text.
-    const [caret, words] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
+    const [caret, textElement] = [carets(ben, 'Wine and cheese'), ben.row('Wine and cheese').getByText('Wine and cheese', { exact: true })]
     await scenario.until('the caret is before the words', async () => {
-      const [at, text] = [await caret.boundingBox(), await words.boundingBox()]
+      const [at, text] = [await caret.boundingBox(), await textElement.boundingBox()]
       return at !== null && text !== null && Math.abs(at.x - text.x) < 3
     })
     await write(ben, 'Wine and cheese', 'End', ' for six')

@@ -51,9 +51,9 @@ const MOUSE: InputMethod = {
 const KEYS: InputMethod = {
   next: (page) => page.keyboard.press('ArrowRight'),
   take: async (page, offer) => {
-    const words = await offer.innerText()
+    const text = await offer.innerText()
     await page.keyboard.press('Tab')
-    await expect.poll(() => page.locator(':focus').innerText()).toBe(words)
+    await expect.poll(() => page.locator(':focus').innerText()).toBe(text)
     await page.keyboard.press('Enter')
   },
 }
@@ -68,9 +68,9 @@ async function toTheEnd(page: Page, input = MOUSE, onStep = async (): Promise<vo
     if (await isAtEnd(page)) return
     if ((await offered.count()) === 0) await input.next(page)
     else {
-      const words = await offered.first().innerText()
+      const text = await offered.first().innerText()
       await input.take(page, offered.first())
-      await expect.poll(async () => (await offered.allInnerTexts()).includes(words), SOON).toBe(false)
+      await expect.poll(async () => (await offered.allInnerTexts()).includes(text), SOON).toBe(false)
     }
   }
   throw new Error(`Not at its end after 200 presses: ${await chapter(page)}`)
@@ -176,9 +176,9 @@ describe('practice', () => {
       const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save recording' }).click()])
       const saved = await readFile(await download.path(), 'utf8')
       const drop = async (text: string): Promise<void> => {
-        const dataTransfer = await page.evaluateHandle((words) => {
+        const dataTransfer = await page.evaluateHandle((text) => {
           const transfer = new DataTransfer()
-          transfer.items.add(new File([words], 'dropped.txt', { type: 'text/plain' }))
+          transfer.items.add(new File([text], 'dropped.txt', { type: 'text/plain' }))
           return transfer
         }, text)
         await page.dispatchEvent('body', 'drop', { dataTransfer })

@@ -17,7 +17,7 @@ interface Reader {
   readonly typed: string[]
 }
 
-type Instruction = (reader: Reader, ...words: string[]) => Promise<unknown>
+type Instruction = (reader: Reader, ...args: string[]) => Promise<unknown>
 
 const INSTRUCTIONS: readonly (readonly [RegExp, Instruction])[] = [
   [

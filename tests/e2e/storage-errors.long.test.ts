@@ -15,8 +15,8 @@ afterAll(async () => {
 const LONG = 'Sunscreen, '.repeat(150)
 
 /** Whether an alert with this text is within the viewport. */
-async function isAlertVisible(tab: Tab, words: string): Promise<boolean> {
-  const notice = tab.page.getByRole('alert').filter({ hasText: words })
+async function isAlertVisible(tab: Tab, text: string): Promise<boolean> {
+  const notice = tab.page.getByRole('alert').filter({ hasText: text })
   const box = (await notice.count()) === 0 ? null : await notice.first().boundingBox()
   return box !== null && box.y >= 0 && box.y + box.height <= tab.page.viewportSize()!.height
 }
@@ -74,7 +74,7 @@ test('while IndexedDB is unreachable the page shows a warning, and pending edits
     })
     await tab.add('Tent')
     await scenario.until('the storage warning is shown', () => isAlertVisible(tab, 'This browser cannot save right now'))
-    expect((await tab.shown()).map(({ standing }) => standing)).toEqual(['pending'])
+    expect((await tab.shown()).map(({ status }) => status)).toEqual(['pending'])
     await tab.page.evaluate(() => dispatchEvent(new Event('back')))
     await scenario.agree()
     await scenario.until('the storage warning is gone', async () => !(await isAlertVisible(tab, 'This browser cannot save right now')))

@@ -44,7 +44,7 @@ test('when three users take an item at once, one gets it and the others see who 
     let holders: readonly Tab[] = []
     await scenario.until('each page says who has it', async () => {
       const isMine = await Promise.all(tabs.map((tab) => tab.row('Tent').getByRole('button', { name: 'Unassign: Tent' }).count()))
-      const isTold = await Promise.all(
+      const noticeCounts = await Promise.all(
         tabs.map((tab) =>
           tab
             .row('Tent')
@@ -53,7 +53,7 @@ test('when three users take an item at once, one gets it and the others see who 
         ),
       )
       holders = tabs.filter((_, nth) => isMine[nth] === 1)
-      return isMine.every((count, nth) => count !== isTold[nth])
+      return isMine.every((count, nth) => count !== noticeCounts[nth])
     })
     expect(holders).toHaveLength(1)
     const [holder, others] = [holders[0]!, tabs.filter((tab) => tab !== holders[0])]

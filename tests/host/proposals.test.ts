@@ -258,18 +258,18 @@ describe('Proposals: session expiry', () => {
 describe('G7: commands inherited from another cluster', () => {
   const GAP = { session: 'new', seq: 3, reason: 'gap', expected: 2 } as const
 
-  function moved(): { readonly before: Proposals<string>; readonly after: Proposals<string>; readonly told: string[] } {
+  function moved(): { readonly before: Proposals<string>; readonly after: Proposals<string>; readonly reported: string[] } {
     const reported: string[] = []
     const [before, after] = [one(), new Proposals<string>('newer', recordingStore(), SKIP)]
     for (const byte of [1, 2, 3]) void before.submit(bytes(byte), 0).then((result) => reported.push(result))
     before.applied('new', 1, 'one', 0)
     before.applied('new', 2, 'two', 0)
     after.inherit(before)
-    return { before, after, told: reported }
+    return { before, after, reported }
   }
 
   test('an inherited command is sent under its old session, and resolves its original caller', async () => {
-    const { after, told: reported } = moved()
+    const { after, reported } = moved()
     void after.submit(bytes(4), 0)
     expect(after.due('L', 1, 0).map(({ header }) => `${header.session}.${header.seq}`)).toEqual(['new.3'])
     after.applied('new', 3, 'three', 0)

@@ -4,17 +4,17 @@ import { Ticks } from '../../shared/host/ticker.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 /** Fires timers with these delays. Returns whether the tab counted as late after each, and the number of change notifications. */
-async function runTimers(...late: readonly number[]): Promise<{ readonly seen: readonly boolean[]; readonly told: number }> {
+async function runTimers(...late: readonly number[]): Promise<{ readonly seen: readonly boolean[]; readonly reported: number }> {
   const clock = new MemoryClock()
-  let told = 0
-  const timerLag = new TimerLag(clock, new Ticks(clock), () => void told++)
+  let reported = 0
+  const timerLag = new TimerLag(clock, new Ticks(clock), () => void reported++)
   const seen: boolean[] = []
   for (const ms of late) {
     clock.jump(250 + ms)
     await clock.pass(0)
     seen.push(timerLag.isLate)
   }
-  return { seen, told }
+  return { seen, reported }
 }
 
 const times = (count: number, ms: number): readonly number[] => Array.from({ length: count }, () => ms)
@@ -30,12 +30,12 @@ test('L11: one long stall, or a few slow timers, do not make a tab late', async 
 })
 
 test('L12: a tab stays late for thirty seconds, and reports each change once', async () => {
-  const { seen, told } = await runTimers(...times(12, 100), ...times(140, 0))
+  const { seen, reported } = await runTimers(...times(12, 100), ...times(140, 0))
   const isOver = seen.indexOf(false, firstLate(seen))
   // The tab counts as lagging until half of the window is on time again. The thirty seconds start then.
   expect(isOver).toBeGreaterThan(12 + 120)
   expect(seen.slice(isOver)).not.toContain(true)
-  expect(told).toBe(2)
+  expect(reported).toBe(2)
   // With seven late samples in a window of twelve, the thirteenth sample ends the lag. Thirty seconds are 120 more timers.
   expect((await runTimers(...times(7, 51), ...times(140, 0))).seen.indexOf(false, 7)).toBe(12 + 120 - 1)
 })

@@ -16,8 +16,8 @@ const command = (seq: number, bytes: Uint8Array): Body => ({
 })
 
 class Fixture {
-  readonly told: AppliedCommand[] = []
-  readonly replica = new ListReplica(REPLICA, (applied) => this.told.push(applied))
+  readonly reported: AppliedCommand[] = []
+  readonly replica = new ListReplica(REPLICA, (applied) => this.reported.push(applied))
 
   apply(...bodies: readonly Body[]) {
     const first = this.replica.lastApplied + 1
@@ -34,7 +34,9 @@ test('C3 C7: a duplicated command is applied and reported once but answered each
   const answer = { session: 's', seq: 1, result: { ok: true, id: 's.1', revision: 1, overwrote: false } }
   const answers = fixture.apply(level(LEVELS.min), command(1, milk), command(1, milk), { type: 'noop' })
   expect(answers).toMatchObject([null, answer, answer, null])
-  expect(fixture.told).toMatchObject([{ session: 's', seq: 1, index: 2, command: { type: 'add', text: 'milk' }, result: answer.result }])
+  expect(fixture.reported).toMatchObject([
+    { session: 's', seq: 1, index: 2, command: { type: 'add', text: 'milk' }, result: answer.result },
+  ])
   expect(fixture.texts).toEqual(['milk'])
 })
 
@@ -56,7 +58,7 @@ test('an invalid command is refused and not reported to the applied callback', (
     expect(fixture.replica.decide({ session: 's', seq: 1, bytes, since: 0 })).toEqual({ ok: false, reason: 'malformed' })
   }
   expect(fixture.apply(command(1, NO_COMMAND))).toMatchObject([{ result: { ok: false } }])
-  expect([fixture.told, fixture.texts]).toEqual([[], []])
+  expect([fixture.reported, fixture.texts]).toEqual([[], []])
   expect(fixture.replica.isValid(milk)).toBe(true)
 })
 
@@ -66,7 +68,7 @@ test('I2: restoring a snapshot yields the list without reporting commands, and a
   expect(to.replica.restore(NO_COMMAND)).toBe(false)
   expect([to.texts, to.replica.lastApplied]).toEqual([[], 0])
   expect(to.replica.restore(from.replica.snapshot()!)).toBe(true)
-  expect([to.texts, to.replica.lastApplied, to.told]).toEqual([['milk'], 2, []])
+  expect([to.texts, to.replica.lastApplied, to.reported]).toEqual([['milk'], 2, []])
 })
 
 test("C11: takes no snapshot after a batch whose state does not match the leader's checksum", () => {

@@ -38,7 +38,7 @@ class HistoryFixture {
   }
 
   /** An item's history events as strings, such as `+5 ben edited milk`. */
-  told(item = MILK): readonly string[] {
+  events(item = MILK): readonly string[] {
     return this.list.past!.of(item).map(({ at, by, did, was }) => {
       const time = at === null ? '?' : `+${at - NOON}`
       return [time, by.split('.')[0], did, ...(was === null ? [] : [was])].join(' ')
@@ -71,9 +71,9 @@ describe('item history', () => {
       '+9 chi deleted',
       '+9 ada restored',
     ]
-    expect(fixture.told()).toEqual(all)
+    expect(fixture.events()).toEqual(all)
     fixture.reload()
-    expect(fixture.told()).toEqual(all)
+    expect(fixture.events()).toEqual(all)
     expect([fixture.list.past!.addedAt(MILK), fixture.list.past!.isWhole(MILK)]).toEqual([NOON, true])
   })
 
@@ -85,7 +85,7 @@ describe('item history', () => {
     fixture.do('ben', { type: 'restore', id: MILK })
     fixture.do('ben', { type: 'move', id: MILK, after: null })
     fixture.do('ben', { type: 'check', id: 'ada.9', done: true })
-    expect(fixture.told()).toEqual([])
+    expect(fixture.events()).toEqual([])
   })
 
   test('C20: the history records an undo with its author and the text that it replaced', () => {
@@ -93,7 +93,7 @@ describe('item history', () => {
     const undo = fixture.edit('ben', 'oat milk')!
     fixture.now = NOON + 2
     fixture.do('ben', undo)
-    expect(fixture.told()).toEqual(['+0 ben edited milk', '+2 ben edited oat milk'])
+    expect(fixture.events()).toEqual(['+0 ben edited milk', '+2 ben edited oat milk'])
   })
 
   test("C20: the history coalesces one session's edits within a minute, but not those of different sessions", () => {
@@ -102,12 +102,12 @@ describe('item history', () => {
     fixture.now = NOON + 1
     fixture.do('ada', { type: 'check', id: MILK, done: true })
     fixture.edit('ben', 'milk, 2 bottles')
-    expect(fixture.told()).toEqual(['+1 ada finished', '+1 ben edited milk'])
+    expect(fixture.events()).toEqual(['+1 ada finished', '+1 ben edited milk'])
     fixture.edit('ada', 'oat milk')
     fixture.edit('ben', 'soy milk')
     fixture.now = NOON + 3
     fixture.edit('ben', 'rice milk')
-    expect(fixture.told().slice(2)).toEqual(['+1 ada edited milk, 2 bottles', '+1 ben edited oat milk', '+3 ben edited soy milk'])
+    expect(fixture.events().slice(2)).toEqual(['+1 ada edited milk, 2 bottles', '+1 ben edited oat milk', '+3 ben edited soy milk'])
   })
 
   test('C20: the history records commands without a timestamp, and nothing below level 4', () => {
@@ -115,7 +115,7 @@ describe('item history', () => {
     fixture.now = null
     fixture.edit('ben', 'oat milk')
     fixture.edit('ben', 'soy milk')
-    expect(fixture.told()).toEqual(['? ben edited milk', '? ben edited oat milk'])
+    expect(fixture.events()).toEqual(['? ben edited milk', '? ben edited oat milk'])
 
     const older = new List()
     older.apply(PAST_LEVEL - 1, { type: 'add', after: null, text: 'milk' }, { id: MILK })
@@ -133,8 +133,8 @@ describe('history eviction', () => {
     const young = fixture.next('ada')
     fixture.list.apply(PAST_LEVEL, { type: 'add', after: null, text: 'salt', at: NOON + 2 }, { id: young })
     for (let n = 0; n <= LIMITS.historyEvents; n++) fixture.do('chi', { type: 'check', id: MILK, done: n % 2 === 0 })
-    expect(fixture.told()).toHaveLength(LIMITS.historyEvents + 1)
-    expect(fixture.told().slice(0, 2)).toEqual(['+1 ben edited milk', '+2 chi reopened'])
+    expect(fixture.events()).toHaveLength(LIMITS.historyEvents + 1)
+    expect(fixture.events().slice(0, 2)).toEqual(['+1 ben edited milk', '+2 chi reopened'])
     const { past } = fixture.list
     expect([past!.isWhole(MILK), past!.isWhole(young)]).toEqual([false, true])
 
@@ -158,7 +158,7 @@ describe('history eviction', () => {
       fixture.list.apply(PAST_LEVEL, { type: 'add', after: null, text: 'x' }, { id })
       fixture.do('ben', { type: 'delete', id })
     }
-    expect([fixture.list.order.find(MILK), fixture.told(), fixture.list.past!.addedAt(MILK)]).toEqual([null, [], null])
+    expect([fixture.list.order.find(MILK), fixture.events(), fixture.list.past!.addedAt(MILK)]).toEqual([null, [], null])
   })
 })
 

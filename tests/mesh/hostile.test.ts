@@ -44,7 +44,7 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
   test('a man-in-the-middle server connects to two older-build tabs and reads their HELLOs', async () => {
     const spies = manInTheMiddle(network.open('a'), network.open('b'))
     await clock.pass(30_000)
-    expect(spies.map(({ eventLog: told }) => told)).toEqual([['up b'], ['up a']])
+    expect(spies.map(({ eventLog }) => eventLog)).toEqual([['up b'], ['up a']])
   })
 
   test('a man-in-the-middle server receives no frames from tabs that know the secret, and its forged signals are counted', async () => {
@@ -52,7 +52,7 @@ describe('N11: a signaling server that substitutes its own DTLS fingerprints', (
     const spies = manInTheMiddle(a, b)
     await clock.pass(60_000)
     expect(spies.flatMap(framesAt)).toEqual([])
-    expect([a, b, ...spies].flatMap(({ eventLog: told }) => told)).toEqual([])
+    expect([a, b, ...spies].flatMap(({ eventLog }) => eventLog)).toEqual([])
     const texts = [...a.signals, ...b.signals].map(({ bytes }) => Buffer.from(bytes).toString('latin1'))
     expect(texts.length).toBeGreaterThan(0)
     expect(texts.filter((text) => /fingerprint|offer|want/.test(text))).toEqual([])

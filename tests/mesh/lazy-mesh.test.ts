@@ -7,12 +7,12 @@ import { MemoryClock } from '../support/memory-clock.ts'
 
 /** A LazyMesh over a fake mesh that records its calls as text. The test decides when each load succeeds or fails. */
 function fixture() {
-  const told: string[] = []
+  const reported: string[] = []
   const loads: { come(): Promise<void>; fail(): Promise<void> }[] = []
   const record =
     (what: string) =>
     (...args: readonly unknown[]): void =>
-      void told.push([what, ...args.map(String)].join(' '))
+      void reported.push([what, ...args.map(String)].join(' '))
   const methods = ['setHello', 'listen', 'send', 'cut', 'part', 'heal', 'retryNow', 'farewell']
   const mesh = { reach: 'apart', ...Object.fromEntries(methods.map((name) => [name, record(name)])) } as unknown as Mesh
   const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
@@ -23,13 +23,13 @@ function fixture() {
       loads.push({ come, fail })
     })
   const clock = new MemoryClock()
-  return { told, loads, clock, later: new LazyMesh(load, clock) }
+  return { reported, loads, clock, later: new LazyMesh(load, clock) }
 }
 
 const LISTENER = { toString: () => 'host' } as unknown as TransportListener
 
 test('LazyMesh replays the newest HELLO and all cuts once the mesh has loaded, and drops messages sent before', async () => {
-  const { told, loads, later } = fixture()
+  const { reported, loads, later } = fixture()
   later.setHello(Uint8Array.of(1))
   later.listen(LISTENER)
   later.setHello(Uint8Array.of(2))
@@ -41,15 +41,15 @@ test('LazyMesh replays the newest HELLO and all cuts once the mesh has loaded, a
   later.retryNow()
   expect([later.reach, later.links(), later.pathTo('b')]).toEqual(['linked', [], 'straight'])
   await loads[0]!.come()
-  expect(told).toEqual(['cut a', 'heal', 'cut b,c', 'part d', 'setHello 2', 'listen host'])
+  expect(reported).toEqual(['cut a', 'heal', 'cut b,c', 'part d', 'setHello 2', 'listen host'])
   later.send('b', Uint8Array.of(4))
   later.retryNow()
   later.close()
-  expect([told.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'retryNow', 'farewell '], 'apart', 1])
+  expect([reported.slice(6), later.reach, loads.length]).toEqual([['send b 4 false', 'retryNow', 'farewell '], 'apart', 1])
 })
 
 test('LazyMesh retries a failed load after a backoff, or at once on retryNow', async () => {
-  const { told, loads, clock, later } = fixture()
+  const { reported, loads, clock, later } = fixture()
   later.listen(LISTENER)
   await loads[0]!.fail()
   expect(loads.length).toBe(1)
@@ -61,7 +61,7 @@ test('LazyMesh retries a failed load after a backoff, or at once on retryNow', a
   expect(loads.length).toBe(3)
   await loads[2]!.come()
   await clock.pass(60_000)
-  expect([told, loads.length]).toEqual([['listen host'], 3])
+  expect([reported, loads.length]).toEqual([['listen host'], 3])
 })
 
 test('a closed LazyMesh neither starts a mesh that loads later nor retries a failed load', async () => {
@@ -73,5 +73,5 @@ test('a closed LazyMesh neither starts a mesh that loads later nor retries a fai
   await failing.loads[0]!.fail()
   failing.later.close()
   await failing.clock.pass(60_000)
-  expect([late.told, failing.told, failing.loads.length]).toEqual([[], [], 1])
+  expect([late.reported, failing.reported, failing.loads.length]).toEqual([[], [], 1])
 })

@@ -32,7 +32,7 @@ describe('Connecting', () => {
     const a = network.open('a')
     const c = network.open('c')
     await clock.pass(100)
-    expect([a.eventLog, b.eventLog, c.eventLog].map((told) => told.toSorted())).toEqual([
+    expect([a.eventLog, b.eventLog, c.eventLog].map((eventLog) => eventLog.toSorted())).toEqual([
       ['up b', 'up c'],
       ['up a', 'up c'],
       ['up a', 'up b'],

@@ -51,8 +51,8 @@ describe('N10: relaying through the signaling server', () => {
       }
       await clock.pass(50)
     }
-    for (const { eventLog: told } of [leader!, ...others])
-      expect(told.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
+    for (const { eventLog } of [leader!, ...others])
+      expect(eventLog.filter((event) => /^(?:up|down) /.test(event))).toHaveLength(others.length)
   })
 
   test.each([100, 15_000])(

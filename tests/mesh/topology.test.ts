@@ -108,7 +108,7 @@ async function roomOf(size: number): Promise<readonly FakeNetworkTab[]> {
 }
 
 const downs = (tabs: readonly FakeNetworkTab[]): readonly string[] =>
-  tabs.flatMap(({ eventLog: told }) => told.filter((one) => one.startsWith('down')))
+  tabs.flatMap(({ eventLog }) => eventLog.filter((one) => one.startsWith('down')))
 
 test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
   const tabs = await roomOf(20)

@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts'
 
 const replication = inFile('replication')
 
-const TELLS = 'if (isTold && committable > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
+const ANNOUNCE = 'if (shouldAnnounce && committable > known.commitSent) sendAppend(turn, member, [], isQuiet(known))'
 const AHEAD = 'return matchIndex < overtaken ? 0 : nextIndex - 1'
 const ANSWERS = 'if (!append.quiet) acknowledge(turn, append, matchIndex)'
 const QUIET = "return state === 'stream' && departing === null"
@@ -13,12 +13,12 @@ export const COMMIT_INDEX: readonly Mutant[] = [
   mutant(
     'a commit index is sent with the next heartbeat only',
     'ours',
-    replication(TELLS, 'void [isTold, known, committable, isQuiet]', 'replicate'),
+    replication(ANNOUNCE, 'void [shouldAnnounce, known, committable, isQuiet]', 'replicate'),
   ),
   mutant(
     'a commit index is sent before an entry can carry it',
     'ours',
-    replication('const isTold = node.commitIndex === turn.before.commitIndex ||', 'const isTold = true ||', 'replicate'),
+    replication('const shouldAnnounce = node.commitIndex === turn.before.commitIndex ||', 'const shouldAnnounce = true ||', 'replicate'),
   ),
   mutant(
     'a commit index waits for the ack of the entries it commits',

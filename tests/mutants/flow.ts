@@ -59,18 +59,18 @@ export const FLOW: readonly Mutant[] = [
   mutant(
     'few bytes widen the window, and narrow it',
     'RFC 7661',
-    flow('if (2 * bytesUnderWay < flow.window) return told', '', 'adjustWindow'),
+    flow('if (2 * bytesUnderWay < flow.window) return sampled', '', 'adjustWindow'),
   ),
   mutant(
     'any ack is prompt',
     'RFC 6817',
-    flow('1 - (took - told.leastTook) / heartbeat', '1 - Math.min(took - told.leastTook, 0) / heartbeat', 'adjustWindow'),
+    flow('1 - (took - sampled.leastTook) / heartbeat', '1 - Math.min(took - sampled.leastTook, 0) / heartbeat', 'adjustWindow'),
   ),
   mutant('an answer that waited for a late leader narrows the window', 'ours', flow('if (isLate) return flow', '', 'adjustWindow')),
   mutant(
     'a longer round trip is never learnt',
     'RFC 6817',
-    flow('return now - flow.measuredAt < MEASURE_EVERY * took ? told :', 'return took >= 0 ? told :', 'adjustWindow'),
+    flow('return now - flow.measuredAt < MEASURE_EVERY * took ? sampled :', 'return took >= 0 ? sampled :', 'adjustWindow'),
   ),
   mutant(
     'the round trip is measured all the time',

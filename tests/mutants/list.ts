@@ -7,7 +7,7 @@ import { FLOW } from './flow.ts'
 import { COMMIT_INDEX } from './commit-index.ts'
 import { GIVING_WAY } from './yielding.ts'
 import { GONE } from './failure-hints.ts'
-import { GOING_ON } from './recovery.ts'
+import { RECOVERY } from './recovery.ts'
 import { JOURNAL } from './journal.ts'
 import { KEEPING } from './keeper.ts'
 import { LEAVING } from './leaving.ts'
@@ -38,7 +38,7 @@ export const SUBJECTS: Readonly<Record<string, readonly Mutant[]>> = {
   'Flow control': FLOW,
   Durability: DURABILITY,
   Snapshots: [...SNAPSHOTS, ...LENDING],
-  Membership: [...MEMBERSHIP, ...GOING_ON],
+  Membership: [...MEMBERSHIP, ...RECOVERY],
   Leaving: LEAVING,
   'Lists that a server keeps': KEEPING,
   'Long uptime': LONG_LIVED,

@@ -8,7 +8,7 @@ const membership = inFile('membership')
 
 const orphans = inFile('orphans')
 
-export const GOING_ON: readonly Mutant[] = [
+export const RECOVERY: readonly Mutant[] = [
   mutant(
     'of two clusters of a list the newer one wins',
     'ours',

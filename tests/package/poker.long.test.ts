@@ -22,7 +22,7 @@ interface Player {
 const packed = new Packed()
 const { folder, installed, modules } = packed
 const problems: string[] = []
-const npm = (...words: string[]) => run('npm', words, { cwd: folder, shell, env: userEnv })
+const npm = (...args: string[]) => run('npm', args, { cwd: folder, shell, env: userEnv })
 
 function dependenciesOf(project: string): Record<string, string> {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))

@@ -53,9 +53,9 @@ describe('R12: a new commit index', () => {
   /** C rejected the new commit index because it overtook its entry, which is still in flight. */
   const overtaken = (): { readonly cluster: Cluster; readonly entry: Message } => {
     const cluster = proposed().deliver({ to: 'B' }).deliver({ from: 'B' }).deliver({ to: 'B' })
-    const [entry, told] = cluster.messages({ to: 'C' })
-    expect([entry, told]).toMatchObject([{ entries: [{ index: 2 }] }, commitOnly])
-    cluster.drop({ to: 'C' }).receive(told!)
+    const [entry, announcement] = cluster.messages({ to: 'C' })
+    expect([entry, announcement]).toMatchObject([{ entries: [{ index: 2 }] }, commitOnly])
+    cluster.drop({ to: 'C' }).receive(announcement!)
     expect(cluster.messages({ from: 'C' })).toMatchObject([{ result: { success: false } }])
     cluster.deliver({ from: 'C' })
     expect(cluster.messages({ to: 'C' }), 'nothing is sent for a refusal').toEqual([])
@@ -131,12 +131,12 @@ describe('R21: commit-only messages', () => {
 
   test('R21: a follower replies to a commit-only message that it rejects', () => {
     const cluster = acked().deliver({ from: 'B' })
-    const told = cluster.messages({ to: 'B' })[0]!
-    cluster.receive({ ...told, prevLogIndex: 9 } as typeof told)
+    const announcement = cluster.messages({ to: 'B' })[0]!
+    cluster.receive({ ...announcement, prevLogIndex: 9 } as typeof announcement)
     expect(cluster.messages({ from: 'B' })).toMatchObject([{ result: { success: false, prevLogIndex: 9 } }])
   })
 
-  const told = (more: Partial<Progress>): readonly Outgoing[] => {
+  const announcement = (more: Partial<Progress>): readonly Outgoing[] => {
     const cluster = acked()
     const node = cluster.node('A')
     const ack = cluster.messages({ from: 'C' })[0] as AppendEntriesReply
@@ -154,7 +154,7 @@ describe('R21: commit-only messages', () => {
     ['a commit-only message to a probed member requests a reply', { state: 'probe' }, false],
     ['a commit-only message to a removed member requests a reply', { departing: { index: 2, until: 1e9 } }, false],
   ] as const)('R21: %s', (_, more, quiet) => {
-    expect(told({ ...more, flow: { ...emptyFlow, underWay: [] } })).toMatchObject([{ message: { ...commitOnly, quiet } }])
+    expect(announcement({ ...more, flow: { ...emptyFlow, underWay: [] } })).toMatchObject([{ message: { ...commitOnly, quiet } }])
   })
 })
 

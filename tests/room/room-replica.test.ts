@@ -7,7 +7,7 @@ import type { RoomTab } from './rooms.ts'
 
 interface Counter {
   count: number
-  told: number
+  lastNow: number
   prng: number[]
 }
 
@@ -18,14 +18,14 @@ const RULES = {
       return [this.add(state), this.add(state)]
     },
     roll: (state: Counter) => void state.prng.push(Math.random()),
-    look: (state: Counter, _: unknown, { now }: { now: number }) => (state.told = now),
+    look: (state: Counter, _: unknown, { now }: { now: number }) => (state.lastNow = now),
     refuse: () => {
       throw new Error('Not now')
     },
     grow: (state: Counter, size: number) => void (state.prng = Array.from({ length: size }, (_, k) => k / 3)),
   },
 }
-const START: Counter = { count: 0, told: 0, prng: [] }
+const START: Counter = { count: 0, lastNow: 0, prng: [] }
 
 const leads = ({ host }: RoomTab): boolean => host.hosted.some(({ role }) => role.name === 'leader')
 

@@ -27,7 +27,7 @@ async function replace(all: LinkBrowsers, tab: BrowserTab): Promise<string> {
   return secret
 }
 
-async function isNewcomerTold(all: LinkBrowsers, secret: string): Promise<boolean> {
+async function isNewcomerNotified(all: LinkBrowsers, secret: string): Promise<boolean> {
   const tab = all.open(all.newMachine(), secret)
   await all.pass(1_000)
   const { isReplaced } = clientOf(tab)!.link
@@ -60,7 +60,7 @@ test('G26: after a restart of the server, a device that only ever had the newest
   await all.pass(2_000)
   expect(clientOf(ben)!.link.isReplaced).toBe(false)
   all.open(phone, third, cleo)
-  expect([await isNewcomerTold(all, second), clientOf(ben)!.link.isReplaced, all.server.has(third)]).toEqual([true, true, false])
+  expect([await isNewcomerNotified(all, second), clientOf(ben)!.link.isReplaced, all.server.has(third)]).toEqual([true, true, false])
 })
 
 test('G22, G26: a device whose own replacement never left it makes no second successor, and brings its pending edit to the real one', async () => {
@@ -123,6 +123,6 @@ test.each(['moves its old copy', 'has moved and opens the old link'])(
     all.open(laptop, secret, ann)
     await all.pass(1_000)
     all.server.setUp(true)
-    expect(await isNewcomerTold(all, all.first)).toBe(true)
+    expect(await isNewcomerNotified(all, all.first)).toBe(true)
   },
 )

@@ -1,7 +1,7 @@
 /** The simulation of replaced links must find injected bugs. The first two are the behaviour of 0.4.0. */
 import { expect, test } from 'vitest'
 import type { Patch } from '../mutants/mutant.ts'
-import { IS_TOLD, NEEDS_CONSENT, NOTHING_LOST } from './replacement/invariants.ts'
+import { IS_NOTIFIED, NEEDS_CONSENT, NOTHING_LOST } from './replacement/invariants.ts'
 import { searchReplacementSeeds } from './replacement/search.ts'
 
 const MUTANT_SEEDS = 30
@@ -9,9 +9,9 @@ const MUTANT_SEEDS = 30
 const patch = (name: string, find: string, replace: string): Patch => ({ file: `shared/list-client/${name}.ts`, find, replace })
 
 test.each<[string, string, Patch]>([
-  ['no page tells the server of a replacement', IS_TOLD, patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return')],
+  ['no page tells the server of a replacement', IS_NOTIFIED, patch('marker-exchange', 'this.#server.publishMarkers(markers)', 'return')],
   ['an old copy is merged whole', NEEDS_CONSENT, patch('predecessors', "merges = 'own'", "merges = 'all'")],
-  ['pages do not tell a restarted server again', IS_TOLD, patch('marker-exchange', 'this.#send([...this.#known])', 'undefined')],
+  ['pages do not tell a restarted server again', IS_NOTIFIED, patch('marker-exchange', 'this.#send([...this.#known])', 'undefined')],
   ['declined edits are merged', NEEDS_CONSENT, patch('held-copies', "isAccepted ? 'all' : 'own'", "'all'")],
   ['accepted edits are dropped', NOTHING_LOST, patch('held-copies', "isAccepted ? 'all' : 'own'", "'own'")],
   [

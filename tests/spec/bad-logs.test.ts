@@ -150,10 +150,10 @@ describe('invalid replication and membership changes', () => {
       }
       return history
     }
-    const told: StepSpec = { inputs: [ackOf('n2', 7), ackOf('n3', 7)], after: { ...matches(7), commitIndex: 7 } }
-    expect(guardOf(removed().saved('n1', [], told))).toBe('Conform: who removed itself leads until that is committed, and no longer')
+    const acked: StepSpec = { inputs: [ackOf('n2', 7), ackOf('n3', 7)], after: { ...matches(7), commitIndex: 7 } }
+    expect(guardOf(removed().saved('n1', [], acked))).toBe('Conform: who removed itself leads until that is committed, and no longer')
     const after = { role: 'follower', matchIndex: [], commitIndex: 7 } as const
-    expect(print(removed().saved('n1', [], { ...told, after }).deviation)).toBe('a behaviour of the specification')
+    expect(print(removed().saved('n1', [], { ...acked, after }).deviation)).toBe('a behaviour of the specification')
   })
 
   test('the checker rejects a configuration that stays in effect after its entry is truncated', () => {

@@ -35,7 +35,7 @@ class HistoryFixture {
   }
 
   /** The history as lines such as `ben edited 105: oat milk`. */
-  get told(): readonly string[] {
+  get events(): readonly string[] {
     return this.history.events.map(({ by, did, at, text }) => {
       const time = at === null ? '' : ` ${at / MINUTE_MS}`
       return `${by?.name ?? 'somebody'} ${did}${time}${text === null ? '' : `: ${text}`}`
@@ -51,7 +51,7 @@ test("an item's history lists each text with its author, newest first", () => {
     .edit('ben', 'oat milk')
     .do('chi', { type: 'check', id: MILK, done: true })
     .edit('ada', 'soy')
-  expect(fixture.told).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
+  expect(fixture.events).toEqual(['ada edited 120: soy', 'somebody finished 115', 'ben edited 110: oat milk', 'ada added 105: milk'])
   expect(fixture.history.isWhole).toBe(true)
 })
 
@@ -59,10 +59,10 @@ test("an item's history shows changes from below level 4 without times, and is m
   const fixture = new HistoryFixture()
   fixture.level = PAST_LEVEL - 1
   fixture.do('ada', add).edit('ben', 'oat milk').do('ben', { type: 'check', id: MILK, done: true })
-  expect(fixture.told).toEqual(['ben finished', 'ben edited: oat milk', 'ada added'])
+  expect(fixture.events).toEqual(['ben finished', 'ben edited: oat milk', 'ada added'])
   fixture.level = PAST_LEVEL
   fixture.edit('ada', 'soy')
-  expect(fixture.told).toEqual(['ada edited 105: soy', 'ben finished', 'somebody earlier: oat milk', 'ada added'])
+  expect(fixture.events).toEqual(['ada edited 105: soy', 'ben finished', 'somebody earlier: oat milk', 'ada added'])
   expect(fixture.history.isWhole).toBe(false)
 })
 

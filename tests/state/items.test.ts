@@ -56,8 +56,8 @@ class Inputs {
     if (does === 'agree') for (const own of this.pending.splice(0, 1)) this.agreed.apply(LEVELS.max, own.command, { id: `me.${own.seq}` })
     if (does === 'overwrite') this.overwritten.set(id, { text: 'item 3', session: 'ben' })
     if (does === 'refuse') {
-      const standing = { is: 'refused', why: 'deleted', by: null } as const
-      this.refused.push({ item: { id, text: 'typed', revision: 0, done: false, standing }, after })
+      const status = { is: 'refused', why: 'deleted', by: null } as const
+      this.refused.push({ item: { id, text: 'typed', revision: 0, done: false, status }, after })
     }
     if (does === 'dismiss') [this.refused, this.overwritten] = [[], new Map()]
     if (does === 'rename-holders') this.version += 1

@@ -39,14 +39,14 @@ class Log {
 
   /** The overwritten texts of a page of this person that opens and replays the whole log. */
   openedBy(person: string): OverwrittenTexts {
-    const words = new OverwrittenTexts('room', person, () => false)
-    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => words.handleApplied(applied))
+    const texts = new OverwrittenTexts('room', person, () => false)
+    const replica = new ListReplica({ ...REPLICA, levels: { min: 1, max: UNION_LEVEL } }, (applied) => texts.handleApplied(applied))
     for (const entry of this.#entries) replica.apply(entry)
-    return words
+    return texts
   }
 }
 
-const offered = (words: OverwrittenTexts) => [...words.all.values()].map(({ text, session }) => [text, session])
+const offered = (texts: OverwrittenTexts) => [...texts.all.values()].map(({ text, session }) => [text, session])
 
 beforeEach(() => {
   const storage = new Map<string, string>()

@@ -61,6 +61,7 @@ test('refused texts are read and written in the format of released builds', asyn
   const { open, shown } = await pages()
   expect(shown(open())).toEqual(['Tent'])
   const refusals = new Refusals('room')
+  expect(refusals.get('ana.1')?.item.status).toEqual(item.standing)
   refusals.set('ana.1', refusals.get('ana.1')!)
   expect(stored['flotilla:refused:room']).toBe(released)
 })

@@ -52,7 +52,7 @@ test('a tab that follows to the new link leaves the drafts of other tabs for the
 test('refused texts of the old link are added to those of the new link', () => {
   const refuse = (room: string, text: string): void =>
     new Refusals(room).set(text, {
-      item: { id: text, text, revision: 1, done: false, standing: { is: 'refused', why: 'gone', by: null } },
+      item: { id: text, text, revision: 1, done: false, status: { is: 'refused', why: 'gone', by: null } },
       after: null,
     })
   refuse(OLD.room, 'Tent')

@@ -306,7 +306,7 @@ describe.each([CONDITION_LEVEL, CONDITION_LEVEL - 1])('the message about an outc
       expect(message()).toBe('Added 1 item. Unticked “Butter”.')
     })
     expect(message()).toBe('Added 1 item. “Butter” was skipped, because Ben deleted it.')
-    expect(away().refused).toMatchObject([{ item: { text: 'Butter', done: false, standing: { why: 'deleted' } } }])
+    expect(away().refused).toMatchObject([{ item: { text: 'Butter', done: false, status: { why: 'deleted' } } }])
   })
 
   test('a paste counts only the lines that fit, and adds those below a line that is too long', async () => {

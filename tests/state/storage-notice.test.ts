@@ -10,7 +10,7 @@ import { Machine } from '../supervisor/machine.ts'
 const inputOf = (client: ListClient): NoticeInput => ({
   client,
   status: client.status,
-  clusterView: { tabs: [], inTouch: 1, leader: null, sending: 0, mood: 'alone' },
+  clusterView: { tabs: [], inTouch: 1, leader: null, sending: 0, health: 'alone' },
   now: 0,
   withoutMajoritySince: null,
   isWithoutRoom: false,

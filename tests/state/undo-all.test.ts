@@ -91,7 +91,7 @@ test("an undo that is refused because the tombstone was evicted offers the item'
   edits.undo(null)
   spy.mockRestore()
   await machine.clock.pass(1_000)
-  expect(edits.refused.map(({ item }) => item)).toMatchObject([{ text: 'Milk', standing: { why: 'gone' } }])
+  expect(edits.refused.map(({ item }) => item)).toMatchObject([{ text: 'Milk', status: { why: 'gone' } }])
   edits.again(milk!.id)
   expect((await settledTexts()).toSorted()).toEqual(['Milk', 'Tent'])
   expect(edits.refused).toEqual([])

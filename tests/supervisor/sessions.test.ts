@@ -67,7 +67,7 @@ describe('commands that a closed tab left in an expired session', () => {
     expect(fixture.results.at(-1)).toEqual([`${GONE}.1`, { ok: false, reason: 'unknown' }])
     expect([fixture.texts, fixture.supervisor.proposals.count]).toEqual([['milk'], 0])
     expect((await fixture.machine.options('t3').outbox.sessions(ROOM)).map(({ session }) => session)).not.toContain(GONE)
-    expect(fixture.edits.refused.map(({ item }) => [item.text, item.standing])).toEqual([
+    expect(fixture.edits.refused.map(({ item }) => [item.text, item.status])).toEqual([
       ['bread', { is: 'refused', why: 'unknown', by: null }],
     ])
     fixture.edits.again(`${GONE}.1`)

@@ -18,7 +18,7 @@ interface AvailabilityScenario {
   play(this: void, scenario: Scenario, site: SiteProcess): Promise<void>
 }
 
-const itemStatuses = async (tab: Tab) => (await tab.shown()).map(({ text, standing }) => `${text} ${standing}`)
+const itemStatuses = async (tab: Tab) => (await tab.shown()).map(({ text, status }) => `${text} ${status}`)
 
 export const newcomerWithoutLeader: AvailabilityScenario = {
   title: 'I9: with two of three browsers killed, a newcomer gets the list, keeps it and its edits offline, and they are later agreed once',

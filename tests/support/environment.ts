@@ -213,7 +213,7 @@ export class Scenario {
     await this.until('all agree, and their screens show it', async () => {
       const items = await agreedBy(tabs)
       if (items === null) return false
-      const expected = JSON.stringify(items.map(({ text, done }): ShownItem => ({ text, done, standing: 'agreed' })))
+      const expected = JSON.stringify(items.map(({ text, done }): ShownItem => ({ text, done, status: 'agreed' })))
       if ((await Promise.all(tabs.map((tab) => tab.shown()))).some((shown) => JSON.stringify(shown) !== expected)) return false
       agreed = items
       // Check again: an item typed right after another is submitted only once the earlier one is rendered.

@@ -23,7 +23,7 @@ export interface DrivenPage {
 export interface ShownItem {
   readonly text: string
   readonly done: boolean
-  readonly standing: string
+  readonly status: string
 }
 
 /** The number of edits in flight at once during the edit load. */
@@ -85,7 +85,8 @@ export abstract class WatchedTab {
       const rows = [...document.querySelectorAll<HTMLElement>('[aria-label="Items"] [data-item]:not(.heading)')]
       return rows.map((row) => {
         const box = row.querySelector<HTMLInputElement>('input[type=checkbox]')
-        return { text: box?.ariaLabel ?? '', done: box?.checked ?? false, standing: row.dataset['standing'] ?? '' }
+        // Pages up to 0.4.0 name the attribute `data-standing`.
+        return { text: box?.ariaLabel ?? '', done: box?.checked ?? false, status: row.dataset['status'] ?? row.dataset['standing'] ?? '' }
       })
     }, null)
   }

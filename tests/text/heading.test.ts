@@ -63,7 +63,7 @@ describe('a pasted heading', () => {
   })
 
   test('keeps its colon when it is pasted alone, so that Enter adds a heading', () => {
-    expect(pastedInto(EMPTY, 'Dairy:\n')).toEqual({ words: 'Dairy:' })
+    expect(pastedInto(EMPTY, 'Dairy:\n')).toEqual({ text: 'Dairy:' })
   })
 
   test('stays an item when it is pasted alone with a checkbox', () => {

@@ -5,7 +5,7 @@ import { pastedInto } from '../../client/ui/browser/paste.ts'
 const paste = (field: string, text: string) => {
   const [before = '', after = ''] = field.split('|')
   const pasted = pastedInto({ before, after }, text)
-  return 'words' in pasted ? pasted.words : pasted.items.map(({ text, done }) => (done ? `✓${text}` : text))
+  return 'text' in pasted ? pasted.text : pasted.items.map(({ text, done }) => (done ? `✓${text}` : text))
 }
 
 test.each([

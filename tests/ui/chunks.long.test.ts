@@ -69,14 +69,14 @@ describe('UI 3 a long list in chunks', { timeout: TEST_MS }, () => {
     await page.keyboard.press('ArrowLeft')
     const edited = () =>
       field.evaluate((field: HTMLTextAreaElement) => ({
-        words: field.value,
+        text: field.value,
         caret: [field.selectionStart, field.selectionEnd],
         isFocused: document.activeElement === field,
         top: Math.round(field.getBoundingClientRect().top),
       }))
     await frame(page)
     const before = await edited()
-    expect(before).toMatchObject({ words: 'Item 31'.concat(' that goes on and on'.repeat(12), 'abc'), isFocused: true })
+    expect(before).toMatchObject({ text: 'Item 31'.concat(' that goes on and on'.repeat(12), 'abc'), isFocused: true })
     await moveFar()
     expect(await edited()).toEqual(before)
   })

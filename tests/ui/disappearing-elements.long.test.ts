@@ -257,8 +257,8 @@ describe('other elements', { timeout: TEST_MS }, () => {
       if (screen.at !== 'list') throw new Error('No list is open.')
       const inRows = rows.map((at) => ({ id: `${at}`, is: 'place', item: `m.${at}`, text: 'Rope' }) as const)
       const conflicts = [{ id: 'name', is: 'name', had: 'Market' } as const, ...inRows]
-      const goingOn = { copy: null, offer: null, isUnderWay: false, back: null, conflicts }
-      window.fake.show({ ...screen, view: { ...screen.view, goingOn } })
+      const recovery = { copy: null, offer: null, isUnderWay: false, back: null, conflicts }
+      window.fake.show({ ...screen, view: { ...screen.view, recovery } })
     }, rows)
     await settled(page)
   }

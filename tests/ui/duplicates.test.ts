@@ -5,7 +5,7 @@ import type { Item, NewItem } from '../../client/view.ts'
 
 const lines = (...texts: readonly string[]): NewItem[] => texts.map((text) => ({ text: text.replace('✓', ''), done: text.startsWith('✓') }))
 const items = (...texts: readonly string[]): Item[] =>
-  lines(...texts).map((line, at) => ({ ...line, id: `s.${at}`, revision: 1, standing: { is: 'agreed' } }))
+  lines(...texts).map((line, at) => ({ ...line, id: `s.${at}`, revision: 1, status: { is: 'agreed' } }))
 const listOf = (...texts: readonly string[]): Duplicates => new Duplicates().of(items(...texts))
 
 test('an open line unticks a done item once, and an open duplicate is skipped', () => {
@@ -52,7 +52,7 @@ test('the index follows changes of the list, and ignores refused texts', () => {
   const list = new Duplicates().of([milk, tea])
   list.of([
     { ...milk, done: true },
-    { ...tea, standing: { is: 'refused', why: 'deleted', by: null } },
+    { ...tea, status: { is: 'refused', why: 'deleted', by: null } },
   ])
   expect(lines('Milk', 'Tea').map((line) => list.outcomeOf(line))).toEqual(['untick', 'add'])
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { rebaseEdit, type Editing } from '../../client/ui/rows/editing.ts'
 import type { Item } from '../../client/view.ts'
 
-const item = (id: string, text: string, revision = 1): Item => ({ id, text, revision, done: false, standing: { is: 'agreed' } })
+const item = (id: string, text: string, revision = 1): Item => ({ id, text, revision, done: false, status: { is: 'agreed' } })
 const typed = (text: string): Editing => ({ what: 'item', id: 'a', from: 'Milk', revision: 1, text, caret: text.length })
 const SHOWN = [item('a', 'Milk'), item('b', 'Tea'), item('c', 'Jam')]
 const among = (items: readonly Item[]) => (id: string) => items.find((one) => one.id === id)

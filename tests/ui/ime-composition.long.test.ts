@@ -86,7 +86,7 @@ describe('IME composition', { timeout: TEST_MS }, () => {
       await cdp.send('Input.imeSetComposition', { text: 'にほ', selectionStart: 2, selectionEnd: 2 })
       const change = (does: string) =>
         page.evaluate((does) => {
-          const rope = (id: string): Item => ({ id, text: id, revision: 1, done: false, standing: { is: 'agreed' } })
+          const rope = (id: string): Item => ({ id, text: id, revision: 1, done: false, status: { is: 'agreed' } })
           window.fake.remote((items) => {
             const edited = items.find((item) => item.id === 'm.8')!
             const rest = items.filter((item) => item !== edited)

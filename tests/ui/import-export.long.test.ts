@@ -95,8 +95,8 @@ describe('copying rows', { timeout: 60_000 }, () => {
   const copy = (from: readonly [number, number], to: readonly [number, number]) =>
     page.evaluate(
       ([from, to]) => {
-        const words = (row: number) => document.querySelectorAll('[data-item] .text')[row]!.querySelector('span')!.firstChild!
-        document.getSelection()!.setBaseAndExtent(words(from[0]), from[1], words(to[0]), to[1])
+        const textNode = (row: number) => document.querySelectorAll('[data-item] .text')[row]!.querySelector('span')!.firstChild!
+        document.getSelection()!.setBaseAndExtent(textNode(from[0]), from[1], textNode(to[0]), to[1])
         const clipboardData = new DataTransfer()
         document.body.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }))
         return { text: clipboardData.getData('text/plain'), html: clipboardData.getData('text/html') }
@@ -144,7 +144,7 @@ test('Ctrl+C copies the selected rows, including those that are not rendered', {
   const many = Array.from({ length: 2_000 }, (_, at) => ({ id: `m.${at}`, text: `Item ${at}`, revision: 1, done: at % 2 === 1 }))
   await holdIdleCallbacks(page)
   await page.evaluate((many) => {
-    window.fake.remote(() => many.map((item) => ({ ...item, standing: { is: 'agreed' } })))
+    window.fake.remote(() => many.map((item) => ({ ...item, status: { is: 'agreed' } })))
   }, many)
   await line(5).getByText('Item 5').waitFor()
   await page.evaluate(() => {

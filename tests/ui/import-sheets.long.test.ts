@@ -88,11 +88,11 @@ test('items are imported from a zip archive and from Word documents', async () =
   const page = await openPage('state=list')
   const zip = (files: Readonly<Record<string, string>>) =>
     Array.from(zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]))))
-  const line = (...words: readonly string[]) => `<w:p><w:r>${words.map((one) => `<w:t>${one}</w:t>`).join('</w:r><w:r>')}</w:r></w:p>`
+  const line = (...text: readonly string[]) => `<w:p><w:r>${text.map((one) => `<w:t>${one}</w:t>`).join('</w:r><w:r>')}</w:r></w:p>`
   const word = (body: string) =>
     zip({ '[Content_Types].xml': '<Types/>', 'word/document.xml': `<w:document xmlns:w="w"><w:body>${body}</w:body></w:document>` })
   const row = (...cells: readonly string[]) => `<w:tr>${cells.map((cell) => `<w:tc>${line(cell)}</w:tc>`).join('')}</w:tr>`
-  const struck = (is: string, words: string) => `<w:p><w:r><w:rPr><w:strike w:val="${is}"/></w:rPr><w:t>${words}</w:t></w:r></w:p>`
+  const struck = (is: string, text: string) => `<w:p><w:r><w:rPr><w:strike w:val="${is}"/></w:rPr><w:t>${text}</w:t></w:r></w:p>`
   for (const [name, bytes] of [
     ['takeout.zip', zip({ 'Keep/Trip.json': '{"title":"Trip","listContent":[{"text":"Kite","isChecked":true},{"text":"Sail"}]}' })],
     ['trip.docx', word(line('☒ Ki', 'te') + line('☐ Sail'))],

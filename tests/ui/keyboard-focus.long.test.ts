@@ -92,6 +92,6 @@ test('a short toast and its button fit on one line', { timeout: 60_000 }, async 
   const page = await openPage('state=list')
   await page.keyboard.press('Control+z')
   const button = page.getByRole('button', { name: 'Dismiss' })
-  const [words, press] = [await page.locator('.toast > span').boundingBox(), await button.boundingBox()]
-  expect(press!.y).toBeLessThan(words!.y + words!.height)
+  const [textBox, press] = [await page.locator('.toast > span').boundingBox(), await button.boundingBox()]
+  expect(press!.y).toBeLessThan(textBox!.y + textBox!.height)
 })

@@ -36,10 +36,10 @@ describe.each(OTHERS)('%s', (code, texts) => {
   test('each entry uses every name and number argument that the English entry uses', () => {
     const missing = [...ENGLISH].flatMap(([path, entry]) => {
       if (ARRAY_ENTRIES.has(path)) return []
-      const words = filled(entries.get(path)!)
+      const text = filled(entries.get(path)!)
       const marks = filled(entry).match(/⟨\d⟩/g) ?? []
       // A placeholder that is formatted as a number comes out as NaN.
-      const isUsed = (mark: string): boolean => words.includes(mark) || words.includes(texts.format.number(NaN))
+      const isUsed = (mark: string): boolean => text.includes(mark) || text.includes(texts.format.number(NaN))
       return marks.filter((mark) => !isDeviceKind(path, mark) && !isUsed(mark)).map(() => path)
     })
     expect(missing).toEqual([])
@@ -60,7 +60,7 @@ describe.each(OTHERS)('%s', (code, texts) => {
       [taking.takeIt, taking.takeItOf('Rope')],
       [taking.giveBack, taking.giveBackOf('Rope')],
     ] as const
-    expect(pairs.filter(([words, name]) => !name.toLowerCase().includes(words.toLowerCase()))).toEqual([])
+    expect(pairs.filter(([text, name]) => !name.toLowerCase().includes(text.toLowerCase()))).toEqual([])
   })
 
   test('"share" and "partition" have different translations', async () => {

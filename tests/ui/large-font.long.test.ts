@@ -21,7 +21,7 @@ const faults = (page: Page) =>
     const seen = [...document.querySelectorAll('a, button, input, textarea, h1, h2, h3, p, b, span, label, kbd')].filter(
       (element) =>
         element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-        element.closest('.hide, table, [aria-hidden=true], .sailing') === null,
+        element.closest('.hide, table, [aria-hidden=true], .join-indicator') === null,
     )
     const wrong = seen.filter((element) => {
       const { left, right, width } = element.getBoundingClientRect()
@@ -140,8 +140,8 @@ test('at twice the font size, the button that leaves out an import line stays be
   await sheet.getByRole('textbox').fill('Bread\nButter')
   const line = sheet.getByRole('listitem').filter({ hasText: 'Bread' })
   await line.scrollIntoViewIfNeeded()
-  const [words, button] = await line.evaluate((item) =>
+  const [textBox, button] = await line.evaluate((item) =>
     ['span', 'button'].map((part) => item.querySelector(part)!.getBoundingClientRect().toJSON()),
   )
-  expect(button.left).toBeGreaterThanOrEqual(words.right)
+  expect(button.left).toBeGreaterThanOrEqual(textBox.right)
 })

@@ -36,15 +36,15 @@ describe('common list interactions', { timeout: 60_000 }, () => {
 
   test('a new list shows the same text before and after its first leader is elected', async () => {
     const page = await openPage('state=empty')
-    const words = () => page.getByRole('main').innerText()
-    const settled = await words()
+    const text = () => page.getByRole('main').innerText()
+    const settled = await text()
     await page.evaluate(() => {
       const screen = window.screens['empty']!() as ListScreen
-      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, mood: 'choosing' } } })
+      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, health: 'choosing' } } })
       return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
     })
     expect(settled).toContain('Only you have this list.')
-    expect(await words()).toBe(settled)
+    expect(await text()).toBe(settled)
   })
 
   test('the focused row is not highlighted in print', async () => {

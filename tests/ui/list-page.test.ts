@@ -17,17 +17,17 @@ const texts = () => page.locator('[data-item] .text').allInnerTexts()
 const checkbox = (name: string) => page.getByRole('checkbox', { name, exact: true })
 const actions = () => page.evaluate(() => window.fake.actions.map((action) => action.do))
 /** Sets the status of the long item (s1.9), and waits until its row shows it. */
-const setItemStatus = async (standing: ItemStatus) => {
+const setItemStatus = async (status: ItemStatus) => {
   await page.evaluate(
-    (now) => window.fake.remote((items) => items.map((item) => (item.id === 's1.9' ? { ...item, standing: now } : item))),
-    standing,
+    (now) => window.fake.remote((items) => items.map((item) => (item.id === 's1.9' ? { ...item, status: now } : item))),
+    status,
   )
-  await page.locator(`[data-item="s1.9"][data-standing=${standing.is}]`).waitFor()
+  await page.locator(`[data-item="s1.9"][data-status=${status.is}]`).waitFor()
 }
 /** Inserts an item at the top, as a remote edit. */
 const insertRemotelyAtTop = () =>
   page.evaluate(() => {
-    const item: Item = { id: 'r.1', text: 'Rope', revision: 1, done: false, standing: { is: 'agreed' } }
+    const item: Item = { id: 'r.1', text: 'Rope', revision: 1, done: false, status: { is: 'agreed' } }
     window.fake.remote((items) => [item, ...items])
   })
 const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
@@ -179,7 +179,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
     await animate(page)
     const { under, edited } = await page.evaluate(async (scrolled) => {
       const framesOf = (): Promise<unknown> => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
-      const itemOf = (id: string): Item => ({ id, text: id, revision: 1, done: false, standing: { is: 'agreed' } })
+      const itemOf = (id: string): Item => ({ id, text: id, revision: 1, done: false, status: { is: 'agreed' } })
       window.fake.remote((items) => [...items, ...Array.from({ length: 40 }, (_, i) => itemOf(`more.${i}`))])
       await framesOf()
       const idAt = (): string => document.elementFromPoint(500, 400)!.closest<HTMLElement>('[data-item]')!.dataset['item']!
@@ -251,7 +251,7 @@ describe('UI 10 stability guarantees', { timeout: TEST_MS }, () => {
 describe('UI 6 edits with an unknown outcome', { timeout: TEST_MS }, () => {
   test('C16: an edit with an unknown outcome stays visible, and the user can resend or dismiss it', async () => {
     await open('state=unknown')
-    const row = page.locator('[data-item][data-standing=refused]')
+    const row = page.locator('[data-item][data-status=refused]')
     await row.getByText('May not be agreed').waitFor()
     await page.getByText('2 changes of yours may not be agreed').first().waitFor()
     await page.locator('.toast').getByRole('button', { name: 'Send again' }).click()

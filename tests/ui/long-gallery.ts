@@ -18,12 +18,12 @@ export async function openLong(open: OpenPage, count = COUNT, phone = false): Pr
   const page = await open('state=list', phone)
   await holdIdleCallbacks(page)
   await page.evaluate((count) => {
-    const standing = { is: 'agreed' } as const
+    const status = { is: 'agreed' } as const
     const long = ' that goes on and on'.repeat(12)
     window.fake.remote(() =>
       Array.from({ length: count }, (_, k) => {
         const text = `Item ${k + 1}${k % 10 === 0 ? long : ''}`
-        return { id: `m.${k}`, text, revision: 1, done: false, standing }
+        return { id: `m.${k}`, text, revision: 1, done: false, status }
       }),
     )
   }, count)

@@ -82,8 +82,8 @@ describe('UI 3 a list of hundreds', { timeout: TEST_MS }, () => {
 
   test('a remote item added within the viewport appears at once while the list is only partly rendered', async () => {
     await page.evaluate(() => {
-      const standing = { is: 'agreed' } as const
-      const added = { id: 'r.1', text: 'Rope', revision: 1, done: false, standing }
+      const status = { is: 'agreed' } as const
+      const added = { id: 'r.1', text: 'Rope', revision: 1, done: false, status }
       window.fake.remote((items) => [...items.slice(0, 2), added, ...items.slice(2)])
     })
     await page.locator('[data-item="r.1"]').waitFor()

@@ -14,12 +14,10 @@ test.each(['en-US', 'de-DE', 'fr-FR', 'ar-EG'])(
         .getByRole('banner')
         .locator('[aria-expanded] b')
         .evaluate((bold) => {
-          const words = bold.parentElement!
-          const [box, button] = [words.getBoundingClientRect(), words.parentElement!.getBoundingClientRect()]
+          const text = bold.parentElement!
+          const [box, button] = [text.getBoundingClientRect(), text.parentElement!.getBoundingClientRect()]
           const isInside = box.top >= button.top && box.left >= button.left && box.right <= button.right
-          return (
-            !words.checkVisibility() || (isInside && words.scrollWidth <= words.clientWidth && words.scrollHeight <= words.clientHeight)
-          )
+          return !text.checkVisibility() || (isInside && text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight)
         })
       expect(isWhole, `${width} px`).toBe(true)
     }

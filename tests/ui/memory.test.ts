@@ -8,7 +8,7 @@ import type { Item, RememberedItem } from '../../client/view.ts'
 
 /** Each item's id is its text as given. */
 const items = (...texts: readonly string[]): Item[] =>
-  texts.map((id) => ({ ...typedLines(id.replace('✓', ''))[0]!, id, done: id.startsWith('✓'), revision: 1, standing: { is: 'agreed' } }))
+  texts.map((id) => ({ ...typedLines(id.replace('✓', ''))[0]!, id, done: id.startsWith('✓'), revision: 1, status: { is: 'agreed' } }))
 const listOf = (...texts: readonly string[]): Duplicates => new Duplicates().of(items(...texts))
 const was = (text: string, more: Partial<RememberedItem> = {}): RememberedItem => ({
   text,

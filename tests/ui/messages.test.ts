@@ -5,7 +5,7 @@ import { describeActivity } from '../../client/ui/list/announcements.svelte.ts'
 import * as cluster from '../../client/ui/messages/cluster.ts'
 import { forgetWarning } from '../../client/ui/messages/forget.ts'
 import * as general from '../../client/ui/messages/general.ts'
-import * as goingOn from '../../client/ui/messages/recovery.ts'
+import * as recovery from '../../client/ui/messages/recovery.ts'
 import { historyEventText } from '../../client/ui/messages/history.ts'
 import * as items from '../../client/ui/messages/items.ts'
 import { changeText, summarizeChanges } from '../../client/ui/messages/missed-changes.ts'
@@ -14,14 +14,14 @@ import { piecesOf, isolate, withoutIsolates } from '../../client/ui/messages/use
 
 /** Wraps a message function so that its result has no bidi isolation marks. */
 const read =
-  <Given extends readonly unknown[]>(words: (...given: Given) => string) =>
+  <Given extends readonly unknown[]>(text: (...given: Given) => string) =>
   (...given: Given): string =>
-    withoutIsolates(words(...given))
-const { clusterStatusText: statusParts, tabStatusText: standingOf } = cluster
+    withoutIsolates(text(...given))
+const { clusterStatusText: statusParts, tabStatusText } = cluster
 const { count, when } = general
-const [leadershipText, nameOfTab, forgetWords] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(forgetWarning)]
-const [named, refusalWords, toastWords] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
-const noticeWords = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
+const [leadershipText, nameOfTab, forgetText] = [read(cluster.leadershipText), read(cluster.nameOfTab), read(forgetWarning)]
+const [named, refusalText, toastText] = [read(general.listUsers), read(items.refusalText), read(items.toastText)]
+const noticeTexts = (...given: Parameters<typeof notices.noticeTexts>) => notices.noticeTexts(...given).map(withoutIsolates)
 
 const person = (name: string): Person => ({ id: name, name, flag: { hue: 'plum', pattern: 'disc' } })
 const [BEN, CHI, DOV] = [person('Ben'), person('Chi'), person('Dov')]
@@ -46,7 +46,7 @@ function viewOf(inTouch: number, all: number, more: Partial<ClusterView> = {}): 
       log: null,
     }
   })
-  return { tabs, inTouch, leader: 't1', sending: 0, mood: 'agree', ...more }
+  return { tabs, inTouch, leader: 't1', sending: 0, health: 'agree', ...more }
 }
 const statusText = (of: ClusterView, sending = false, choosing = false) => statusParts(of, { sending, choosing }).join('')
 
@@ -56,41 +56,41 @@ test.each([
   [1_000, '1,000 items'],
   [123_456, '123,456 items'],
   [1_234_567, '1,234,567 items'],
-])('a count of %i is formatted with digit grouping and the right plural', (n, words) => {
-  expect(count(n, 'item')).toBe(words)
+])('a count of %i is formatted with digit grouping and the right plural', (n, text) => {
+  expect(count(n, 'item')).toBe(text)
 })
 
 describe('UI 6 cluster status texts', () => {
   test('the cluster status says how many tabs are connected', () => {
     expect(statusText(viewOf(5, 5))).toBe('5 tabs, all connected')
-    expect(statusText(viewOf(1, 1, { mood: 'alone' }))).toBe('1 tab, only you so far')
+    expect(statusText(viewOf(1, 1, { health: 'alone' }))).toBe('1 tab, only you so far')
     expect(statusText(viewOf(4, 5))).toBe('4 of 5 tabs connected')
-    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null }))).toBe('2 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { health: 'too-few', leader: null }))).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster status reports sending or an election once that has lasted long enough', () => {
     expect(statusText(viewOf(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
     expect(statusText(viewOf(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
-    expect(statusText(viewOf(5, 5, { mood: 'choosing', leader: null }), false, true)).toBe('Electing a leader')
+    expect(statusText(viewOf(5, 5, { health: 'choosing', leader: null }), false, true)).toBe('Electing a leader')
   })
 
   test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
-    expect(statusText(viewOf(2, 5, { mood: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { health: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
     expect(leadershipText(viewOf(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
     expect(leadershipText(viewOf(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
-    const few = viewOf(2, 5, { mood: 'too-few', leader: null })
+    const few = viewOf(2, 5, { health: 'too-few', leader: null })
     expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are connected to agree on anything.')
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
     expect(leadershipText(old)).toBe('This tab is the leader in term 7, but too few tabs are connected to agree on anything.')
-    expect(standingOf(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
+    expect(tabStatusText(old.tabs[0]!, old, 0)).toBe('Leader, without a majority')
   })
 
   test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
-    const { tabs, ...few } = viewOf(2, 3, { mood: 'too-few', leader: null })
+    const { tabs, ...few } = viewOf(2, 3, { health: 'too-few', leader: null })
     expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs connected')
   })
 
@@ -102,7 +102,7 @@ describe('UI 6 cluster status texts', () => {
       const all = { ...view, tabs: [me!, second, third!] }
       expect(nameOfTab(second)).toBe('Ben 2')
       expect(leadershipText(all)).toBe('This tab is a follower in term 7. Ben 2 leads.')
-      expect(withoutIsolates(standingOf({ ...third!, way: { over: second.id } }, all, 0))).toBe('Follower, via Ben 2')
+      expect(withoutIsolates(tabStatusText({ ...third!, way: { over: second.id } }, all, 0))).toBe('Follower, via Ben 2')
     }
   })
 
@@ -116,17 +116,17 @@ describe('UI 6 notice and toast texts', () => {
   const tooFew: Notice = { is: 'too-few', missing: 1, kept: 3, whom: [] }
 
   test('when the missing tabs are unknown, the no-majority notice gives their number and says whether edits are stored', () => {
-    expect(noticeWords(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
-    expect(noticeWords({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
-    expect(noticeWords({ ...tooFew, kept: null }, 0)[1]).toContain('lost if you close this tab')
+    expect(noticeTexts(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
+    expect(noticeTexts({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
+    expect(noticeTexts({ ...tooFew, kept: null }, 0)[1]).toContain('lost if you close this tab')
     for (const is of ['apart', 'no-links'] as const) {
-      expect(noticeWords({ is }, 0)[1]).toContain('Your edits are kept here.')
-      expect(noticeWords({ is, unstored: true }, 0)[1]).not.toContain('kept')
+      expect(noticeTexts({ is }, 0)[1]).toContain('Your edits are kept here.')
+      expect(noticeTexts({ is, unstored: true }, 0)[1]).not.toContain('kept')
     }
   })
 
   test('the read-only notice names the users who must open the list', () => {
-    const whom = (missing: readonly Person[], needed: number) => noticeWords({ is: 'read-along', missing, needed }, 0)
+    const whom = (missing: readonly Person[], needed: number) => noticeTexts({ is: 'read-along', missing, needed }, 0)
     expect(whom([BEN], 1)).toEqual(['Read-only for now', 'To edit, wait for Ben to open the list.'])
     expect(whom([BEN, BEN], 1)[1]).toBe('To edit, wait for Ben to open the list.')
     expect(whom([BEN, CHI], 2)[1]).toBe('To edit, wait for Ben and Chi to open the list.')
@@ -138,11 +138,11 @@ describe('UI 6 notice and toast texts', () => {
     const [, tab] = viewOf(1, 2).tabs
     const [ben, chi, dov] = [BEN, CHI, DOV].map((person) => ({ ...tab!, person }))
     const phone = { ...ben!, device: 'phone' }
-    expect(noticeWords({ ...tooFew, whom: [phone] }, 0)).toEqual([
+    expect(noticeTexts({ ...tooFew, whom: [phone] }, 0)).toEqual([
       'Waiting for Ben’s phone',
       'Your 3 edits are kept here until the list is open there, too.',
     ])
-    const waiting = (missing: number, whom: readonly Tab[]) => noticeWords({ ...tooFew, missing, whom }, 0)[0]
+    const waiting = (missing: number, whom: readonly Tab[]) => noticeTexts({ ...tooFew, missing, whom }, 0)[0]
     expect(waiting(2, [phone, chi!])).toBe('Waiting for Ben’s phone and Chi')
     expect(waiting(1, [phone, chi!])).toBe('Waiting for Ben’s phone or Chi')
     expect(waiting(1, [ben!, chi!, dov!])).toBe('Waiting for Ben, Chi or Dov')
@@ -152,7 +152,7 @@ describe('UI 6 notice and toast texts', () => {
   test('the line under the title gives the age of the copy and who may have newer changes', () => {
     const copy = { asOf: new Date(2026, 10, 2).getTime(), waitsFor: [] }
     const now = new Date(2026, 10, 24).getTime()
-    const line = (away: readonly Person[] | null) => withoutIsolates(goingOn.ownCopyText(copy, away, now) ?? '')
+    const line = (away: readonly Person[] | null) => withoutIsolates(recovery.ownCopyText(copy, away, now) ?? '')
     expect(line([BEN])).toBe('Your copy from 2 November. Ben may have newer changes; open the list at the same time')
     expect(line([BEN, CHI])).toContain('Ben and Chi may have newer changes; open the list at the same time')
     expect(line([])).toContain('The others may have newer changes')
@@ -167,38 +167,38 @@ describe('UI 6 notice and toast texts', () => {
   })
 
   test('toasts and refused edits have the expected texts', () => {
-    expect(toastWords({ id: 1, is: 'deleted', text: 'Sunscreen' })).toBe('Deleted “Sunscreen”')
+    expect(toastText({ id: 1, is: 'deleted', text: 'Sunscreen' })).toBe('Deleted “Sunscreen”')
     const again = { id: 1, is: 'in-touch-again', agreed: 3 } as const
-    expect(toastWords({ ...again, withOthers: true })).toBe('Reconnected. Your 3 edits are agreed')
-    expect(toastWords({ ...again, withOthers: false })).toBe('Your 3 edits are agreed')
-    expect(refusalWords('unknown', null)).toBe('May not be agreed')
-    expect(toastWords({ id: 1, is: 'unsure', count: 1 })).toBe('1 change of yours may not be agreed')
-    expect(refusalWords('deleted', BEN)).toBe('Ben deleted this')
-    expect(refusalWords('full', null)).toBe('This list is full: 5,000 items at most')
+    expect(toastText({ ...again, withOthers: true })).toBe('Reconnected. Your 3 edits are agreed')
+    expect(toastText({ ...again, withOthers: false })).toBe('Your 3 edits are agreed')
+    expect(refusalText('unknown', null)).toBe('May not be agreed')
+    expect(toastText({ id: 1, is: 'unsure', count: 1 })).toBe('1 change of yours may not be agreed')
+    expect(refusalText('deleted', BEN)).toBe('Ben deleted this')
+    expect(refusalText('full', null)).toBe('This list is full: 5,000 items at most')
   })
 
   test('a long item text in a toast is truncated between grapheme clusters', () => {
-    const words = 'Birthday cake for Ana, the big one, '
-    expect(toastWords({ id: 1, is: 'deleted', text: `${words}🎂🎈🎁` })).toBe(`Deleted “${words}🎂🎈🎁”`)
-    expect(toastWords({ id: 1, is: 'deleted', text: `${words}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧` })).toBe(`Deleted “${words}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧…”`)
+    const text = 'Birthday cake for Ana, the big one, '
+    expect(toastText({ id: 1, is: 'deleted', text: `${text}🎂🎈🎁` })).toBe(`Deleted “${text}🎂🎈🎁”`)
+    expect(toastText({ id: 1, is: 'deleted', text: `${text}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧` })).toBe(`Deleted “${text}👨‍👩‍👧👨‍👩‍👧👨‍👩‍👧…”`)
   })
 
   test('the error for an overlong text counts characters as users see them', () => {
-    expect(refusalWords('too-long', null, 'a'.repeat(2_001))).toBe('Too long: 2,000 characters at most')
-    expect(refusalWords('too-long', null, '🍎'.repeat(1_001))).toBe('Too long by 1 character')
+    expect(refusalText('too-long', null, 'a'.repeat(2_001))).toBe('Too long: 2,000 characters at most')
+    expect(refusalText('too-long', null, '🍎'.repeat(1_001))).toBe('Too long by 1 character')
   })
 
   test('the Forget dialog says who else has the list and which edits would be lost', () => {
-    expect(forgetWords({ others: [BEN, CHI, BEN], onlyHere: false }, 0)).toBe(
+    expect(forgetText({ others: [BEN, CHI, BEN], onlyHere: false }, 0)).toBe(
       'It will be removed from this browser. Ben and Chi keep their copy. Have them open the list first, so that they can go on without this browser.',
     )
-    expect(forgetWords({ others: [BEN], onlyHere: false }, 2)).toBe(
+    expect(forgetText({ others: [BEN], onlyHere: false }, 2)).toBe(
       'It will be removed from this browser. Ben keeps their copy. 2 edits are not agreed yet and will be lost unless somebody else has it open.',
     )
-    expect(forgetWords({ others: [], onlyHere: true }, 1)).toBe('Nobody else has it: it will be deleted for good.')
+    expect(forgetText({ others: [], onlyHere: true }, 1)).toBe('Nobody else has it: it will be deleted for good.')
     const kept = 'It will be removed from this browser. Anyone else who has it keeps their copy.'
-    expect(forgetWords({ others: [], onlyHere: false }, 0)).toBe(kept)
-    expect(forgetWords({ others: [], onlyHere: false }, 1)).toBe(
+    expect(forgetText({ others: [], onlyHere: false }, 0)).toBe(kept)
+    expect(forgetText({ others: [], onlyHere: false }, 1)).toBe(
       `${kept} 1 edit is not agreed yet and will be lost unless somebody else has it open.`,
     )
   })
@@ -206,33 +206,33 @@ describe('UI 6 notice and toast texts', () => {
 
 describe('UI 8 screen reader announcements', () => {
   test('announcements of remote changes are grouped by user and kind of change', () => {
-    const news = [
+    const activity = [
       { number: 1, by: BEN, did: 'added', item: 's.1', what: 'Rope' },
       { number: 2, by: CHI, did: 'finished', item: 's.2', what: 'Tent' },
       { number: 3, by: CHI, did: 'finished', item: 's.3', what: 'Coffee' },
     ] as const
-    expect(describeActivity(news, 'Ana')).toBe('Ben added Rope. Chi finished 2 items.')
+    expect(describeActivity(activity, 'Ana')).toBe('Ben added Rope. Chi finished 2 items.')
   })
 
   test("announcements say “You” for the user's other tabs and “Somebody” for an unknown user", () => {
-    const news = [BEN, null].map((by, number) => ({ number, by, did: 'added', item: 's.1', what: 'Rope' }) as const)
-    expect(describeActivity(news, BEN.id)).toBe('You added Rope. Somebody added Rope.')
+    const activity = [BEN, null].map((by, number) => ({ number, by, did: 'added', item: 's.1', what: 'Rope' }) as const)
+    expect(describeActivity(activity, BEN.id)).toBe('You added Rope. Somebody added Rope.')
   })
 
   test('announcements and the summary of missed changes do not count a heading as an item, and report a sort', () => {
     const added = { number: 1, by: BEN, did: 'added', item: 'a', what: 'Milk' } as const
     const heading = { ...added, item: 'b', what: 'Dairy', heading: true } as const
     const sorted = { ...added, did: 'sorted', item: null, what: '' } as const
-    const news = [heading, added, { ...added, item: 'c' }, sorted]
-    expect(describeActivity(news, 'Ana')).toBe('Ben added Dairy. Ben added 2 items. Ben sorted the list.')
-    expect(summarizeChanges(news, 0, 0)).toMatch(/ added 2 and sorted the list$/)
+    const activity = [heading, added, { ...added, item: 'c' }, sorted]
+    expect(describeActivity(activity, 'Ana')).toBe('Ben added Dairy. Ben added 2 items. Ben sorted the list.')
+    expect(summarizeChanges(activity, 0, 0)).toMatch(/ added 2 and sorted the list$/)
   })
 })
 
 describe("UI 5 the summary of others' changes", () => {
   const at = new Date(2026, 10, 23, 9).getTime()
   const now = at + 24 * 60 * 60 * 1_000
-  const news = (by: Person | null, did: ActivityEntry['did'], item: string | null): ActivityEntry => ({
+  const activity = (by: Person | null, did: ActivityEntry['did'], item: string | null): ActivityEntry => ({
     number: 1,
     by,
     did,
@@ -242,9 +242,11 @@ describe("UI 5 the summary of others' changes", () => {
   const sum = (...all: readonly ActivityEntry[]) => withoutIsolates(summarizeChanges(all, at, now))
 
   test("the summary of others' changes counts each item once per kind of change", () => {
-    const all = [news(BEN, 'added', '1'), news(BEN, 'added', '2'), news(BEN, 'finished', '1'), news(BEN, 'finished', '1')]
+    const all = [activity(BEN, 'added', '1'), activity(BEN, 'added', '2'), activity(BEN, 'finished', '1'), activity(BEN, 'finished', '1')]
     expect(sum(...all)).toBe('Since yesterday: Ben added 2 and finished 1')
-    expect(sum(news(BEN, 'renamed', null), news(null, 'deleted', '3'))).toBe('Since yesterday: Ben renamed the list, somebody deleted 1')
+    expect(sum(activity(BEN, 'renamed', null), activity(null, 'deleted', '3'))).toBe(
+      'Since yesterday: Ben renamed the list, somebody deleted 1',
+    )
     expect(withoutIsolates(changeText(all[2]!))).toBe('Ben finished this')
   })
 
@@ -260,7 +262,7 @@ describe("UI 5 the summary of others' changes", () => {
   })
 
   test('a summary that is too long for one line gives only the number of changes', () => {
-    const all = (['added', 'edited', 'moved'] as const).flatMap((did) => [news(BEN, did, '1'), news(CHI, did, '2')])
+    const all = (['added', 'edited', 'moved'] as const).flatMap((did) => [activity(BEN, did, '1'), activity(CHI, did, '2')])
     expect(sum(...all)).toBe('Since yesterday: 6 changes by Ben and Chi')
   })
 })
@@ -269,11 +271,11 @@ describe('names and times', () => {
   test('a sentence is split into user-written and fixed pieces, even if a name contains an isolation mark', () => {
     const sentence = `${isolate('Ben')} and ${isolate('“Chi\u2069”')} leave ${isolate('')}.`
     expect(piecesOf(sentence)).toEqual([
-      { words: 'Ben', isTheirs: true },
-      { words: ' and ', isTheirs: false },
-      { words: '“Chi”', isTheirs: true },
-      { words: ' leave ', isTheirs: false },
-      { words: '.', isTheirs: false },
+      { text: 'Ben', isTheirs: true },
+      { text: ' and ', isTheirs: false },
+      { text: '“Chi”', isTheirs: true },
+      { text: ' leave ', isTheirs: false },
+      { text: '.', isTheirs: false },
     ])
   })
 

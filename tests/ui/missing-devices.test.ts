@@ -15,9 +15,9 @@ test('a missing voter whose user is unknown is left out of the named missing tab
 
 test('the no-majority notice is hidden while a new cluster is being forced', () => {
   const shown = (isUnderWay: boolean): readonly string[] => {
-    const goingOn = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
+    const recovery = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
     // `noticesIn` reads no other part of the view.
-    const view = { list: { at: 'here' }, clusterView: { mood: 'choosing', tabs: [] }, notices: [WAITS], goingOn } as unknown as View
+    const view = { list: { at: 'here' }, clusterView: { health: 'choosing', tabs: [] }, notices: [WAITS], recovery } as unknown as View
     return noticesIn(view).map(({ is }) => is)
   }
   expect([shown(false), shown(true)]).toEqual([['too-few'], []])

@@ -5,7 +5,7 @@ import type { Item } from '../../client/view.ts'
 const AGREED = { is: 'agreed' } as const
 /** 'a b c': items in this order, each with its letter as id and text. */
 function list(ids: string): readonly Item[] {
-  return ids.split(' ').map((id) => ({ id, text: id, revision: 1, done: false, standing: AGREED }))
+  return ids.split(' ').map((id) => ({ id, text: id, revision: 1, done: false, status: AGREED }))
 }
 const idsOf = (items: readonly Item[]) => items.map((item) => item.id).join(' ')
 const step = (id: string, to: 'up' | 'down' | 'top' | 'end', all = 'a b c d', visible = all) => {

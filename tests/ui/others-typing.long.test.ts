@@ -32,7 +32,7 @@ describe('UI 5 remote carets', { timeout: 60_000 }, () => {
   test('remote carets are placed correctly in wrapped lines, in right-to-left text, and when the offset exceeds the text', async () => {
     const page = await openPage('state=list', true)
     await page.evaluate((text) => {
-      const item: Item = { id: 'he', text, revision: 1, done: false, standing: { is: 'agreed' } }
+      const item: Item = { id: 'he', text, revision: 1, done: false, status: { is: 'agreed' } }
       window.fake.remote((items) => [item, ...items])
     }, HEBREW)
     const at = async (item: string, place: number, where: readonly [number, 'left' | 'right']) => {

@@ -32,8 +32,8 @@ test("an item's text is printed beside its checkbox, even on narrow paper", { ti
   await page.emulateMedia({ media: 'print' })
   for (const width of [794, 559, 390]) {
     await page.setViewportSize({ width, height: 794 })
-    const [box, words] = [await page.locator('.check i').first().boundingBox(), await page.locator('.text > span').first().boundingBox()]
-    expect(box!.x + box!.width, `${width} px`).toBeLessThan(words!.x)
+    const [box, textBox] = [await page.locator('.check i').first().boundingBox(), await page.locator('.text > span').first().boundingBox()]
+    expect(box!.x + box!.width, `${width} px`).toBeLessThan(textBox!.x)
   }
 })
 

@@ -7,7 +7,7 @@ import { animate, galleryPages } from './gallery-pages.ts'
 
 const TEST_MS = 60_000
 const EVERY_MS = 20
-const WORDS = ' and whatever else we need'
+const TYPED = ' and whatever else we need'
 
 const openPage = galleryPages()
 
@@ -61,8 +61,8 @@ describe('under fifty remote edits a second', { timeout: TEST_MS }, () => {
       await FIELDS[where](page)
       const { value } = await field(page)
       await startRemoteEdits(page, 'Playing cards')
-      await page.keyboard.type(WORDS, { delay: EVERY_MS })
-      const text = value + WORDS
+      await page.keyboard.type(TYPED, { delay: EVERY_MS })
+      const text = value + TYPED
       expect(await field(page)).toEqual({ value: text, selectionStart: text.length })
       for (let letter = 0; letter < 3; letter++) await page.keyboard.press('ArrowLeft')
       await page.waitForFunction((until) => window.edits >= until, await page.evaluate(() => window.edits + 25))

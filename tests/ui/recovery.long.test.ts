@@ -93,8 +93,8 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
 
   test('every kind of conflict has its own text, and dismissing it leaves the list unchanged', async () => {
     const page = await openPage('state=conflicts')
-    const words = ['had “Market”', 'had it done', 'had it in another position', 'You had deleted it', 'Somebody deleted “Lemons, two”']
-    for (const text of words) await page.getByText(text).waitFor()
+    const texts = ['had “Market”', 'had it done', 'had it in another position', 'You had deleted it', 'Somebody deleted “Lemons, two”']
+    for (const text of texts) await page.getByText(text).waitFor()
     const before = await page.locator('[data-item] .text').allInnerTexts()
     for (let left = 6; left > 0; left--) {
       await expect.poll(() => page.getByRole('button', { name: /^(Keep this version|OK)$/ }).count()).toBe(left)
@@ -112,9 +112,9 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
     const had = '<b>חלב</b> \u2069“&amp;”'
     await page.evaluate((had) => {
       const screen = window.screens['met']!()
-      if (screen.at !== 'list' || screen.view.goingOn === null) throw new Error('no list')
+      if (screen.at !== 'list' || screen.view.recovery === null) throw new Error('no list')
       const conflict: ShownConflict = { id: '1', is: 'text', item: 'm.2', had }
-      window.fake.show({ ...screen, view: { ...screen.view, goingOn: { ...screen.view.goingOn, conflicts: [conflict] } } })
+      window.fake.show({ ...screen, view: { ...screen.view, recovery: { ...screen.view.recovery, conflicts: [conflict] } } })
     }, had)
     await page.locator('bdi[translate=no]', { hasText: '<b>חלב</b> “&amp;”' }).waitFor()
   })

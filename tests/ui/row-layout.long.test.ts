@@ -61,7 +61,7 @@ test.each(['en-US', 'ar-EG'])(
     const page = await openPage('state=list', false, locale)
     await page.evaluate(() => {
       const texts = ['קנה חלב', 'Milk', 'حليب']
-      window.fake.remote(() => texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, standing: { is: 'agreed' } })))
+      window.fake.remote(() => texts.map((text, at) => ({ id: `x${at}`, text, revision: 1, done: false, status: { is: 'agreed' } })))
     })
     await page.getByRole('checkbox', { name: 'Milk' }).waitFor()
     const gaps = () =>
@@ -69,8 +69,8 @@ test.each(['en-US', 'ar-EG'])(
         rows.map((row) => {
           const range = document.createRange()
           range.selectNodeContents(row.querySelector('.text > span')!)
-          const [words, box] = [range.getBoundingClientRect(), row.querySelector('.check i')!.getBoundingClientRect()]
-          return Math.round(Math.max(words.left - box.right, box.left - words.right))
+          const [textBox, box] = [range.getBoundingClientRect(), row.querySelector('.check i')!.getBoundingClientRect()]
+          return Math.round(Math.max(textBox.left - box.right, box.left - textBox.right))
         }),
       )
     await expect.poll(gaps).toHaveLength(3)

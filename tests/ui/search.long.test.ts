@@ -13,7 +13,7 @@ const shown = (page: Page) => page.locator('[data-item] .text').allInnerTexts()
 /** Adds sixty rows and scrolls far down, past one row that has several lines. */
 async function scrolledFar(page: Page): Promise<void> {
   await page.evaluate(() => {
-    const item = (id: string, text: string): Item => ({ id, text, revision: 1, done: false, standing: { is: 'agreed' } })
+    const item = (id: string, text: string): Item => ({ id, text, revision: 1, done: false, status: { is: 'agreed' } })
     const more = Array.from({ length: 60 }, (_, k) => item(`more.${k}`, k === 3 ? 'Long '.repeat(80) : `Thing ${k}`))
     window.fake.remote((items) => [...items, ...more])
   })

@@ -8,13 +8,13 @@ import { searchKey } from '../../client/ui/list/search-key.ts'
 import type { Item } from '../../client/view.ts'
 
 /** In 'A b c+', a capital is a heading and a plus marks a done item. */
-function list(words: string): readonly Item[] {
-  return words.split(' ').map((id) => ({
+function list(spec: string): readonly Item[] {
+  return spec.split(' ').map((id) => ({
     id,
     text: id,
     revision: 1,
     done: id.endsWith('+'),
-    standing: { is: 'agreed' },
+    status: { is: 'agreed' },
     ...(/^[A-Z]/.test(id) && { heading: true }),
   }))
 }
@@ -107,7 +107,7 @@ describe('visible rows', () => {
   test('a folded section still shows an item that is being edited or was refused', () => {
     const rows = list('x A p q r B s')
     expect(shown(rows, {})).toBe('x A B s')
-    const refused = rows.with(2, { ...rows[2]!, standing: { is: 'refused', why: 'deleted', by: null } })
+    const refused = rows.with(2, { ...rows[2]!, status: { is: 'refused', why: 'deleted', by: null } })
     expect(shown(refused, { edited: 'r' })).toBe('x A p r B s')
   })
 

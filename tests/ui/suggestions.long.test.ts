@@ -28,7 +28,7 @@ async function secondWeek(phone = false): Promise<Page> {
       heading: true,
       revision: 1,
       done: false,
-      standing: { is: 'agreed' },
+      status: { is: 'agreed' },
     }))
     const was = (text: string, times: number, id: string): RememberedItem => ({ text, times, section: { id, text: id }, isBrief: false })
     const remembered = [was('Milk', 3, 'Dairy'), was('Mint', 1, 'Herbs'), was('牛乳パック', 1, 'Dairy')]

@@ -11,7 +11,7 @@ const HEBREW = 'קנה חלב 3% (2 ליטר).'
 async function withHebrew(): Promise<Page> {
   const page = await openPage('state=list')
   await page.evaluate((text) => {
-    const item: Item = { id: 'he', text, revision: 1, done: false, standing: { is: 'agreed' } }
+    const item: Item = { id: 'he', text, revision: 1, done: false, status: { is: 'agreed' } }
     window.fake.remote((items) => [item, ...items])
     window.fake.action({ do: 'rename', name: 'רשימת קניות' })
   }, HEBREW)
@@ -25,8 +25,8 @@ const sides = (page: Page, selector: string) =>
     all.map((element) => {
       const range = document.createRange()
       range.selectNodeContents(element)
-      const [words, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()]
-      return Math.abs(words.right - box.right) < 2 && words.left - box.left > 2 ? 'right' : 'left'
+      const [textBox, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()]
+      return Math.abs(textBox.right - box.right) < 2 && textBox.left - box.left > 2 ? 'right' : 'left'
     }),
   )
 
@@ -41,8 +41,8 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
       await expect.poll(boxes).toBe(1)
     }
     const name = page.getByRole('heading', { level: 1 })
-    const [title, words] = [(await name.boundingBox())!, (await name.getByText('רשימת').boundingBox())!]
-    expect(Math.round(words.x)).toBe(Math.round(title.x))
+    const [title, textBox] = [(await name.boundingBox())!, (await name.getByText('רשימת').boundingBox())!]
+    expect(Math.round(textBox.x)).toBe(Math.round(title.x))
     await expect.poll(() => sides(page, 'h1 [dir=auto]')).toEqual(['left'])
     await expect.poll(() => name.locator('[dir=auto]').evaluate((name) => getComputedStyle(name).direction)).toBe('rtl')
   })
@@ -75,9 +75,9 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
     const theirs = note.locator('bdi[translate=no]')
     await expect.poll(() => theirs.innerText()).toBe(HEBREW)
     // The closing quotation mark is to the right of the whole quoted text.
-    const right = await theirs.evaluate((words) => [
-      words.getBoundingClientRect().right,
-      words.parentElement!.getBoundingClientRect().right,
+    const right = await theirs.evaluate((textBox) => [
+      textBox.getBoundingClientRect().right,
+      textBox.parentElement!.getBoundingClientRect().right,
     ])
     expect(right[0]).toBeLessThan(right[1]!)
   })
@@ -101,8 +101,8 @@ describe('UI 4 text direction', { timeout: 60_000 }, () => {
       const screen = window.screens['refused']!()
       if (screen.at !== 'list' || screen.view.list.at !== 'here') return
       const items = screen.view.list.items.map((item) =>
-        item.standing.is === 'refused' && item.standing.by !== null
-          ? { ...item, standing: { ...item.standing, by: { ...item.standing.by, name } } }
+        item.status.is === 'refused' && item.status.by !== null
+          ? { ...item, status: { ...item.status, by: { ...item.status.by, name } } }
           : item,
       )
       window.fake.show({ ...screen, view: { ...screen.view, list: { ...screen.view.list, items } } })

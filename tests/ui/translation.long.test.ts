@@ -109,7 +109,7 @@ describe('in each translator mode', { timeout: TEST_MS }, () => {
 test('item texts stay up to date even if a translator repeatedly replaces them', { timeout: TEST_MS }, async () => {
   const errors: string[] = []
   const page = await gallery.open('state=list', false, (error) => errors.push(error))
-  const words = page.locator('[data-item="s1.6"] .text')
+  const text = page.locator('[data-item="s1.6"] .text')
   const translateRows = () =>
     page.evaluate(() => {
       for (const span of document.querySelectorAll('[data-item] .text span')) {
@@ -124,9 +124,9 @@ test('item texts stay up to date even if a translator repeatedly replaces them',
     ['Butter', 'Bread'],
   ] as const) {
     for (let times = 0; times < 3; times++) await translateRows()
-    expect(await words.innerText()).toBe(from.toUpperCase())
+    expect(await text.innerText()).toBe(from.toUpperCase())
     await remote(page, from, { text: to })
-    await expect.poll(() => words.innerText()).toBe(to)
+    await expect.poll(() => text.innerText()).toBe(to)
   }
   await page.close()
   expect(errors).toEqual([])

@@ -9,15 +9,15 @@ export function translate(mode: TranslatorMode): void {
   const translated = (text: Text): void => {
     const [outer, inner] = [document.createElement('font'), document.createElement('font')]
     outer.append(inner)
-    const words = `‹${text.data}›`
+    const content = `‹${text.data}›`
     if (mode === 'beside') {
       text.before(outer)
       text.remove()
     } else text.replaceWith(outer)
     if (mode === 'wraps') {
       inner.append(text)
-      text.data = words
-    } else inner.textContent = words
+      text.data = content
+    } else inner.textContent = content
   }
   const isToTranslate = (text: Text): boolean =>
     text.data.trim() !== '' && !text.data.startsWith('‹') && text.parentElement!.closest('font, [translate=no], textarea, svg') === null
@@ -40,7 +40,7 @@ export function showOriginal(): void {
 export const translatableUserText = (page: Page, written: readonly string[]) =>
   page.evaluate((written) => {
     const isTheirs = (text: string | null): boolean =>
-      text !== null && written.some((words) => new RegExp(`(?<!\\p{L})${words.replace(/[.()]/g, '\\$&')}(?!\\p{L})`, 'u').test(text))
+      text !== null && written.some((content) => new RegExp(`(?<!\\p{L})${content.replace(/[.()]/g, '\\$&')}(?!\\p{L})`, 'u').test(text))
     return [...document.querySelectorAll('body *')]
       .filter((element) => element.closest('[translate]')?.getAttribute('translate') !== 'no')
       .filter(

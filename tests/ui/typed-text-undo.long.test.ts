@@ -93,7 +93,7 @@ describe('undo and unsubmitted text', { timeout: TEST_MS }, () => {
       await page.keyboard.type(' and dice')
       const typed = await field()
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-      await page.evaluate((words) => navigator.clipboard.writeText(words), where === 'the name' ? ' wrong\nwords' : ' wrong words\n')
+      await page.evaluate((text) => navigator.clipboard.writeText(text), where === 'the name' ? ' wrong\nwords' : ' wrong words\n')
       await page.keyboard.press('Control+v')
       await expect.poll(field).toMatch(/ and dice wrong words\|$/)
       await page.keyboard.press('Control+z')

@@ -10,14 +10,14 @@ import type { CampaignReason, VoteRefusalReason } from '../../client/visualizer/
 import { entriesOf, filled } from '../ui/dictionary-entries.ts'
 
 /** Entries that take lists or reasons instead of plain values. Reasons have their own test. */
-const OF_OTHERS = new Set(['says.list', 'says.turns.asksForVotes', 'says.turns.asksWhether', 'says.turns.refuses'])
+const OF_OTHERS = new Set(['narration.list', 'narration.turns.asksForVotes', 'narration.turns.asksWhether', 'narration.turns.refuses'])
 /** An entry's kind is translated rather than inserted, so its placeholder does not appear in the text. */
 const isKind = (path: string, mark: string): boolean => path === 'edits.entry' && mark === '⟨2⟩'
 
 const WHY: readonly CampaignReason[] = [
   { is: 'no-leader' },
   { is: 'never-heard' },
-  { is: 'told' },
+  { is: 'transfer' },
   { is: 'would-win' },
   { is: 'did-not-win', term: 71, ms: 72 },
   { is: 'silence', ms: 72 },
@@ -36,15 +36,15 @@ describe.each(Object.entries({ ar, de, es, fr, ja }))("the visualizer's %s dicti
     expect([...entries.keys()].toSorted()).toEqual([...english.keys()].toSorted())
     const missing = [...english].flatMap(([path, entry]) => {
       if (OF_OTHERS.has(path)) return []
-      const words = filled(entries.get(path)!)
+      const parts = filled(entries.get(path)!)
       const marks = filled(entry).match(/⟨\d⟩/g) ?? []
-      return marks.filter((mark) => !isKind(path, mark) && !words.includes(mark)).map(() => path)
+      return marks.filter((mark) => !isKind(path, mark) && !parts.includes(mark)).map(() => path)
     })
     expect(missing).toEqual([])
   })
 
   test('a translation includes all details of each campaign and refusal reason', () => {
-    const { asksForVotes, asksWhether, refuses } = texts.says.turns
+    const { asksForVotes, asksWhether, refuses } = texts.narration.turns
     for (const why of WHY)
       for (const say of [asksForVotes, asksWhether])
         for (const value of ['Ben', 8, ...Object.values(why).slice(1)]) expect(say('Ben', why, 8)).toContain(String(value))

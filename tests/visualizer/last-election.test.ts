@@ -33,8 +33,8 @@ test('the last election starts at the loss of the leader, however long the clust
 
 test('the last election is found at the same time in every language', async () => {
   const { crew: participants, from, events } = await recordPractice({ seed: 1, nodes: 5, rules: 'ours', actions: [] }, 400)
-  const found = [en, ar, de, es, fr, ja].map(({ says }) => {
-    const narrator = new Narrator(participants, from, says)
+  const found = [en, ar, de, es, fr, ja].map(({ narration }) => {
+    const narrator = new Narrator(participants, from, narration)
     for (const event of events) narrator.handleEvent(event)
     return lastElection(narrator.sentences)
   })

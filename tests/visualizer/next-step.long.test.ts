@@ -16,7 +16,7 @@ afterAll(() => {
 })
 
 const scenarioOf = (id: Scenario['id']): Scenario => SCENARIOS.find((one) => one.id === id)!
-const sentenceOf = ({ playhead }: Run): string => playhead.told[playhead.sentence]!.text
+const sentenceOf = ({ playhead }: Run): string => playhead.sentences[playhead.sentence]!.text
 
 async function press(run: Run): Promise<string> {
   run.next()
@@ -24,7 +24,7 @@ async function press(run: Run): Promise<string> {
   return sentenceOf(run)
 }
 
-const shown = ({ chapter, playhead }: Run): unknown => [chapter.nth, chapter.text, playhead.frame, playhead.told]
+const shown = ({ chapter, playhead }: Run): unknown => [chapter.nth, chapter.text, playhead.frame, playhead.sentences]
 
 /** What the page shows at the start, or after a press of Next. */
 interface Stop {
@@ -43,9 +43,9 @@ const walk = once(async (id: Scenario['id'], rules: 'paper' | 'ours') => {
     await press(run)
     stops.push(stop())
   }
-  const told = run.playhead.told.map(({ text }) => text)
+  const sentences = run.playhead.sentences.map(({ text }) => text)
   run.close()
-  return { stops, told }
+  return { stops, sentences }
 })
 
 const ids = SCENARIOS.map(({ id }) => id)
@@ -55,11 +55,11 @@ const cases = SCENARIOS.flatMap(({ id, isOnlyOnPaper }) => [
 ])
 
 test.each(cases)('Next alone completes the scenario %s under the %s rules (reduced motion: %s)', async (id, rules) => {
-  const { stops, told } = await walk(id, rules)
+  const { stops, sentences } = await walk(id, rules)
   const seen = stops.map(({ sentence }) => sentence)
   expect(stops.at(-1)!.chapter, seen.join('\n')).toMatchObject({ isLast: true, nth: scenarioOf(id).steps.length - 1 })
   // No sentence was skipped.
-  expect(told.filter((text) => !seen.includes(text))).toEqual([])
+  expect(sentences.filter((text) => !seen.includes(text))).toEqual([])
   expect(stops.map(({ chapter }) => chapter.text).join('\n')).not.toMatch(/undefined|Nobody|Somebody/)
 })
 
@@ -83,13 +83,13 @@ test('after a tool is used, Next shows its consequences one sentence at a time',
 test('Next after going back replays earlier actions without performing them again', async () => {
   const run = await begin(scenarioOf('leader-gone'), 'paper')
   while (run.chapter.nth < 3) await press(run)
-  const before = run.playhead.told.map(({ text }) => text)
+  const before = run.playhead.sentences.map(({ text }) => text)
   run.playhead.first()
   expect(run.due).toEqual([])
   await press(run)
   await press(run)
   run.playhead.last()
-  expect(run.playhead.told.map(({ text }) => text)).toEqual(before)
+  expect(run.playhead.sentences.map(({ text }) => text)).toEqual(before)
   run.close()
 })
 

@@ -20,8 +20,8 @@ let playhead: Playhead
 let source: { -readonly [part in keyof Source]: Source[part] }
 beforeEach(() => {
   const timeline = new RecordingTimeline({ crew: [], from: frameOf({}), events: [] })
-  const told = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
-  source = { timeline, until: 200, stops: STOPS, told, want: () => {} }
+  const sentences = [0, 10, 130].map((at) => ({ at, text: `At ${at}`, nodes: [], kind: 'log' as const }))
+  source = { timeline, until: 200, stops: STOPS, sentences, want: () => {} }
   playhead = new Playhead(source)
 })
 
@@ -69,7 +69,7 @@ test('after a user action in the past, the later part no longer counts as played
 
 test('when the timeline is rebuilt with shifted times, the playhead stays at its sentence and keeps playing to the next', () => {
   const replace = (by: number): void => {
-    source.told = source.told.map((sentence) => ({ ...sentence, at: sentence.at + by }))
+    source.sentences = source.sentences.map((sentence) => ({ ...sentence, at: sentence.at + by }))
     source.stops = source.stops.map((one) => ({ ...one, at: one.at + by }))
     playhead.stay()
   }

@@ -58,8 +58,8 @@ test('an entry that a majority has stored is not shown as committed until its le
       )
   expect([isOpen(10), timeline.frameAt(10).edits[0]?.agreed]).toEqual([[true, true, true], false])
   expect([isOpen(20), timeline.frameAt(20).edits[0]?.agreed]).toEqual([[false, true, true], true])
-  const told = narrateAll(timeline.recording).filter(({ text }) => text.includes('committed'))
-  expect(told.map(({ at }) => at)).toEqual([20])
+  const sentences = narrateAll(timeline.recording).filter(({ text }) => text.includes('committed'))
+  expect(sentences.map(({ at }) => at)).toEqual([20])
 })
 
 test('a side of a partition can commit if it has a majority of the voters, regardless of learners', () => {

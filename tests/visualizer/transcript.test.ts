@@ -29,20 +29,20 @@ describe('RecordingTranscript', () => {
   test('a transcript only appends as its timeline grows, and ends the same as one that is read at once', async () => {
     const steps = Array.from({ length: 30 }, (_, nth) => (nth + 1) * 17)
     const read = await grown(steps)
-    for (const [nth, { told, stops }] of read.slice(1).entries()) {
+    for (const [nth, { sentences, stops }] of read.slice(1).entries()) {
       const before = read[nth]!
       expect(stops.slice(0, before.stops.length)).toEqual(before.stops)
-      expect(told.slice(0, before.told.length)).toEqual(before.told)
+      expect(sentences.slice(0, before.sentences.length)).toEqual(before.sentences)
     }
     expect(read.at(-1)).toEqual((await grown([steps.at(-1)!]))[0])
   })
 
   test('a transcript has a stop for every scenario step, in time order, each with the sentence current at that time', async () => {
-    const [{ told, stops } = { told: [], stops: [] }] = await grown([500])
+    const [{ sentences, stops } = { sentences: [], stops: [] }] = await grown([500])
     expect([...new Set(stops.map(({ chapter }) => chapter))]).toEqual([0, 1, 2, 3, 4, 5])
     expect(stops.map(({ at }) => at)).toEqual(stops.map(({ at }) => at).toSorted((a, b) => a - b))
-    for (const { at, sentence } of stops) expect(told[sentence]!.at).toBeLessThanOrEqual(at)
+    for (const { at, sentence } of stops) expect(sentences[sentence]!.at).toBeLessThanOrEqual(at)
     // Consecutive rounds of heartbeats are mentioned once.
-    expect(told.every(({ text }, nth) => text !== told[nth + 1]?.text)).toBe(true)
+    expect(sentences.every(({ text }, nth) => text !== sentences[nth + 1]?.text)).toBe(true)
   })
 })

@@ -13,7 +13,7 @@ interface CaretSides {
   readonly after: string
 }
 
-export type Pasted = { readonly words: string } | { readonly items: readonly NewItem[] }
+export type Pasted = { readonly text: string } | { readonly items: readonly NewItem[] }
 
 /**
  * `onpaste` handler for an item field. Inserts a single line itself. For a list, calls `add` with items that include the field's existing
@@ -28,10 +28,10 @@ export function handlePaste(
   const { value, selectionStart, selectionEnd } = event.currentTarget
   const pasted = pastedInto({ before: value.slice(0, selectionStart), after: value.slice(selectionEnd) }, text, ticked)
   // The text needs no cleaning, so let the browser paste it.
-  if ('words' in pasted && pasted.words === text) return
+  if ('text' in pasted && pasted.text === text) return
   event.preventDefault()
   if ('items' in pasted) add(pasted.items)
-  else if (pasted.words !== '') insert(event.currentTarget, pasted.words)
+  else if (pasted.text !== '') insert(event.currentTarget, pasted.text)
 }
 
 /** `onpaste` handler for a single-line field. Joins the lines before inserting them, so that the browser's undo still works. */
@@ -46,13 +46,13 @@ export function pasteAsLine(event: ClipboardEvent & { readonly currentTarget: HT
 export function pastedInto({ before, after }: CaretSides, text: string, ticked: ReadonlySet<string> = new Set()): Pasted {
   const items = itemsOf(text).map((item) => (item.heading !== true && ticked.has(item.text) ? { ...item, done: true } : item))
   const [first] = items
-  if (first === undefined) return { words: '' }
+  if (first === undefined) return { text: '' }
   const isAll = before.trim() === '' && after.trim() === ''
   const isOneLine = items.length === 1 && !first.text.includes('\n')
   // A marked line pasted into an empty field becomes an item if inline text would lose its tick, or turn "[ ] Note:" into a heading.
   const needsMark = first.done || (first.heading !== true && parseHeading(first.text) !== null)
   if (isOneLine && !(isAll && needsMark))
-    return { words: withSpacing({ before, after }, text, before.trim() === '' && first.heading !== true ? first.text : clean(text)) }
+    return { text: withSpacing({ before, after }, text, before.trim() === '' && first.heading !== true ? first.text : clean(text)) }
   return { items: mergeAtCaret({ before, after }, text, items) }
 }
 

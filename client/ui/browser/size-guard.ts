@@ -4,7 +4,7 @@ import { OFFERED_ITEMS_MAX, checkSize, countLines, type SizeFailure } from '../.
 import { sizeFailureText } from '../messages/items.ts'
 
 /** An attachment for a field. It also covers dropped text and a phone keyboard's clipboard, which send no paste event. */
-export function refuseHugeText(showMessage: (words: string) => void): (field: HTMLElement) => () => void {
+export function refuseHugeText(showMessage: (text: string) => void): (field: HTMLElement) => () => void {
   const check = (event: Event, text: string | null | undefined): void => {
     const why = failureOf(text ?? '')
     if (why === null) return

@@ -8,7 +8,7 @@
 interface Translation {
   readonly node: ChildNode
   /** The original text. */
-  readonly words: string
+  readonly content: string
 }
 
 /** Starts observing `page`. Returns a cleanup function. */
@@ -62,11 +62,11 @@ class Translations {
     const texts = ours.filter((node) => node instanceof Text)
     for (const text of texts) {
       const before = this.#byOriginal.get(text)
-      const words = before !== undefined && text.data === '' ? before.words : text.data
+      const content = before !== undefined && text.data === '' ? before.content : text.data
       if (before !== undefined && before.node !== replacement) before.node.remove()
       // Some browsers translate inside the existing node.
-      if (replacement.contains(text)) text.replaceWith(words)
-      this.#byOriginal.set(text, { node: replacement, words })
+      if (replacement.contains(text)) text.replaceWith(content)
+      this.#byOriginal.set(text, { node: replacement, content })
       if (!written.has(text)) text.data = ''
     }
     replacement.before(...ours)
@@ -76,13 +76,13 @@ class Translations {
   #sync(text: Text, isWritten: boolean): void {
     const translation = this.#byOriginal.get(text)
     if (translation === undefined) return
-    const { node, words } = translation
+    const { node, content } = translation
     if (text.isConnected && node.isConnected && !isWritten) {
       if (text.nextSibling !== node && !this.#replacesSeveral(node)) text.after(node)
       return
     }
     this.#byOriginal.delete(text)
-    if (!isWritten) text.data = words
+    if (!isWritten) text.data = content
     node.remove()
     // Restore all other text nodes that this translation replaced.
     for (const other of this.#originals.get(node) ?? []) this.#sync(other, false)

@@ -16,11 +16,11 @@
   interface Props {
     clusterView: ClusterView
     /** Overrides the status text while joining, or when no peer is connected. */
-    words?: readonly [string, string] | null
+    statusOverride?: readonly [string, string] | null
     open: boolean
     onclick: () => void
   }
-  let { clusterView, words = null, open, onclick }: Props = $props()
+  let { clusterView, statusOverride = null, open, onclick }: Props = $props()
 
   interface SmallBoat {
     readonly id: Tab['id']
@@ -34,10 +34,12 @@
   /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
   const SLIDING_MAX = 16
   const sending = sustained(() => clusterView.sending > 0, 400)
-  const choosing = sustained(() => clusterView.mood === 'choosing', 600)
+  const choosing = sustained(() => clusterView.health === 'choosing', 600)
 
-  let status = $derived(words ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }))
-  let pending = $derived(words === null && !isAlone(clusterView) && (clusterView.mood === 'too-few' || sending.on || choosing.on))
+  let status = $derived(statusOverride ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }))
+  let pending = $derived(
+    statusOverride === null && !isAlone(clusterView) && (clusterView.health === 'too-few' || sending.on || choosing.on),
+  )
   let count = $derived(clusterView.tabs.length)
   let drawn: readonly SmallBoat[] = []
   /** Returns the same array while the boats are unchanged. A new array would force a layout, to measure the slide animations. */
@@ -98,7 +100,7 @@
   aria-expanded={open}
   {onclick}
 >
-  {#key `${status.join('')} ${count}`}<span class="words"><b><UserText words={status[0]} /></b>{status[1]}</span>{/key}
+  {#key `${status.join('')} ${count}`}<span class="status-text"><b><UserText text={status[0]} /></b>{status[1]}</span>{/key}
   {#each boats.slice(0, WIDE_MAX) as { id, is, hue }, nth (id)}
     <span class="place" class:wide={nth >= NARROW_MAX} transition:along={{ nth }} animate:slide><Boat {is} {hue} /></span>
   {/each}
@@ -106,8 +108,8 @@
   {#if count > WIDE_MAX}<span class="more wide" data-more="+{count - WIDE_MAX}"></span>{/if}
   {#if count > NARROW_MAX}<span class="more narrow" data-more="+{count - NARROW_MAX}"></span>{/if}
 </button>
-<span id="cluster-status" hidden><UserText words={CLUSTER.label(status.join(''))} /></span>
-<span class="hide" id="helm"><UserText words={leadershipText(clusterView)} /></span>
+<span id="cluster-status" hidden><UserText text={CLUSTER.label(status.join(''))} /></span>
+<span class="hide" id="helm"><UserText text={leadershipText(clusterView)} /></span>
 
 <style>
   .cluster-status {
@@ -134,7 +136,7 @@
   .cluster-status:focus-visible {
     outline-offset: -2px;
   }
-  .words {
+  .status-text {
     min-width: 0;
     margin-inline-end: 0.625rem;
     /* Long words take a second line. */
@@ -172,7 +174,7 @@
   }
   /* Many boats leave no room for words, and show the number themselves. */
   @media (max-width: 50rem) {
-    .cluster-status:has(.more) .words {
+    .cluster-status:has(.more) .status-text {
       display: none;
     }
   }
@@ -181,7 +183,7 @@
       flex-basis: 168px;
       padding-inline: 8px;
     }
-    .words {
+    .status-text {
       display: none;
     }
     .place {

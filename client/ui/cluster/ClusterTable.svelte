@@ -82,12 +82,12 @@
               <span class="who">
                 {#if isKnown(tab)}<Flag flag={tab.person.flag} size={16} />{/if}
                 <span>
-                  <UserText words={labelOfTab(details?.nameOf(tab) ?? nameOfTab(tab), tab.me)} />
+                  <UserText text={labelOfTab(details?.nameOf(tab) ?? nameOfTab(tab), tab.me)} />
                   {#if device !== null}<small>{device}</small>{/if}
                 </span>
               </span>
             </th>
-            <td class="role"><UserText words={tabStatusText(tab, shown, Date.now())} /></td>
+            <td class="role"><UserText text={tabStatusText(tab, shown, Date.now())} /></td>
             <td class="number">{tab.term ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.lastIndex ?? CLUSTER.unknown}</td>
             <td class="number">{tab.log?.commitIndex ?? CLUSTER.unknown}</td>
@@ -120,7 +120,7 @@
         ><Icon name="close" /></button
       >
     </header>
-    <p><UserText words={leadershipText(shown)} /></p>{/if}
+    <p><UserText text={leadershipText(shown)} /></p>{/if}
   <Lazy load={parts.cluster} props={{ clusterView, ondrawn: (then: () => ClusterView) => (drawn = then), table, whole, onaction }}>
     <div class="room"></div>
     {@render table(null)}

@@ -20,7 +20,7 @@
 </script>
 
 <Sheet {title} {onclose}>
-  <p aria-live="polite"><UserText words={text} /></p>
+  <p aria-live="polite"><UserText {text} /></p>
   {@render children?.()}
   <div class="acts sheet-actions">
     <!-- svelte-ignore a11y_autofocus: the safe choice gets the focus. -->

@@ -2,7 +2,7 @@
   /** A radio group styled as buttons. */
   interface Props {
     label: string
-    options: readonly { readonly value: T; readonly words: string }[]
+    options: readonly { readonly value: T; readonly label: string }[]
     value: T
   }
   let { label, options, value = $bindable() }: Props = $props()
@@ -14,7 +14,7 @@
   <legend class="hide">{label}</legend>
   {#each options as option (option.value)}
     <label class:on={option.value === value}>
-      <input class="hide" type="radio" {name} value={option.value} bind:group={value} />{option.words}
+      <input class="hide" type="radio" {name} value={option.value} bind:group={value} />{option.label}
     </label>
   {/each}
 </fieldset>

@@ -10,8 +10,8 @@
   const codes = Object.keys(LANGUAGES) as (keyof typeof LANGUAGES)[]
 </script>
 
-{#snippet option(choice: Choice, words: string)}
-  <input type="radio" {name} checked={language.choice === choice} onchange={() => void language.choose(choice)} />{words}
+{#snippet option(choice: Choice, label: string)}
+  <input type="radio" {name} checked={language.choice === choice} onchange={() => void language.choose(choice)} />{label}
 {/snippet}
 
 <Sheet title={GENERAL.language} {onclose}>

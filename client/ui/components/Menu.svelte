@@ -13,7 +13,7 @@
     | { readonly is: 'choice'; readonly label: string; readonly act: () => void; readonly chosen: boolean }
     | { readonly is: 'choices'; readonly label: string; readonly options: readonly MenuChoice[] }
     | { readonly is: 'switch'; readonly label: string; readonly act: () => void; readonly chosen: boolean }
-    | { readonly is: 'words'; readonly label: string }
+    | { readonly is: 'text'; readonly label: string }
     | { readonly is: 'line' }
 
   /** One option in a row of mutually exclusive icon buttons. */
@@ -122,7 +122,7 @@
 </script>
 
 <div class="menu" popover="auto" role="menu" tabindex="-1" aria-labelledby={id} {onkeydown} {ontoggle} {@attach open}>
-  <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><UserText words={label} /></span>
+  <span {id} class="name" class:narrow={isNamed} hidden={!isNamed}><UserText text={label} /></span>
   {#each entries as entry, i (i)}
     {#if entry.is === 'line'}
       <div class="line" role="separator"></div>
@@ -141,7 +141,7 @@
           >
         {/each}
       </div>
-    {:else if entry.is === 'words'}
+    {:else if entry.is === 'text'}
       <p>{entry.label}</p>
     {:else if entry.is === 'choice' || entry.is === 'switch'}
       {@const role = entry.is === 'choice' ? 'menuitemradio' : 'menuitemcheckbox'}
@@ -158,7 +158,7 @@
         tabindex="-1"
         onclick={() => choose(entry)}
       >
-        <span><UserText words={entry.label} /></span>
+        <span><UserText text={entry.label} /></span>
         {#if entry.keys !== undefined}<kbd dir="ltr" aria-hidden="true"
             >{entry.keys
               .split(' ')

@@ -13,7 +13,7 @@
 </script>
 
 {#if late.on}<span class="say" class:calm={away !== null}
-    ><span><UserText words={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
+    ><span><UserText text={away === null ? GENERAL.notYetAgreed : waitsFor(away)} /></span></span
   >{/if}
 
 <style>

@@ -64,10 +64,10 @@
   onclick={(event) => event.target === dialog && close()}
   {@attach open}
 >
-  {#if label !== undefined}<span id="{id}-called" hidden><UserText words={label} /></span>{/if}
+  {#if label !== undefined}<span id="{id}-called" hidden><UserText text={label} /></span>{/if}
   <div class="inside">
     <header>
-      <h2 {id}><UserText words={title} /></h2>
+      <h2 {id}><UserText text={title} /></h2>
       <button type="button" class="button square" aria-label={GENERAL.close} onclick={close}><Icon name="close" /></button>
     </header>
     <div class="body">{@render children()}</div>

@@ -7,11 +7,11 @@
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
-    words: string
+    text: string
     buttons: readonly ToastButton[]
     onend: () => void
   }
-  let { words, buttons, onend }: Props = $props()
+  let { text, buttons, onend }: Props = $props()
 
   let isHeld = $state(false)
   let durationMs = $derived(buttons.length === 0 ? 6_000 : 10_000)
@@ -31,7 +31,7 @@
   onfocusout={() => (isHeld = false)}
   {@attach (toast) => keepClear(toast, () => isHeld)}
 >
-  <span class:long={buttons.length > 1 && words.length > 30}><UserText {words} /></span>
+  <span class:long={buttons.length > 1 && text.length > 30}><UserText {text} /></span>
   {#each buttons as { label, act } (label)}
     <button type="button" class="button small act" onclick={act}>{label}</button>
   {:else}

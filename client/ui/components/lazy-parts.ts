@@ -83,7 +83,7 @@ export interface ImportProps extends Record<string, unknown> {
 export interface HistoryProps extends Record<string, unknown> {
   readonly history: ItemHistory
   /** The item's current text, agreed or not. Null if the item is deleted. */
-  readonly says: string | null
+  readonly currentText: string | null
   readonly me: Person
   /** Restores an earlier text of the item. */
   readonly onuse: (text: string) => void

@@ -32,10 +32,10 @@ export function itemMenu(item: Item, controls: Controls, view: Pick<View, 'store
   const made = madeBy(view.did(item.id), view.me)
   const typist = controls.typists.at(item.id)?.[0]
   return [
-    ...(typist === undefined ? [] : [{ is: 'words', label: typingText(typist, false) } as const]),
-    { is: 'words', label: itemStatusText(item, view.stored(item.id)) },
-    ...(item.holder === undefined ? [] : [{ is: 'words', label: holderText(item.holder) } as const]),
-    ...(made === null ? [] : [{ is: 'words', label: made } as const]),
+    ...(typist === undefined ? [] : [{ is: 'text', label: typingText(typist, false) } as const]),
+    { is: 'text', label: itemStatusText(item, view.stored(item.id)) },
+    ...(item.holder === undefined ? [] : [{ is: 'text', label: holderText(item.holder) } as const]),
+    ...(made === null ? [] : [{ is: 'text', label: made } as const]),
     ...(item.other === undefined ? [] : otherEntries(item.id, item.other.text, controls)),
     ...(controls.offline.conflicts.get(item.id) ?? []).flatMap((conflict) => conflictEntries(conflict, controls)),
     ...linksIn(item.text).map((link) => openEntry(link, linksIn(item.text).length > 1)),
@@ -87,14 +87,14 @@ function otherEntries(id: ItemId, text: string, controls: Controls): readonly Me
 
 /** Entries for resolving a conflict left by reconciliation. */
 function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
-  const [words, use] = conflictTexts(conflict, controls.offline.device)
+  const [text, use] = conflictTexts(conflict, controls.offline.device)
   const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
     is: 'act',
     label,
     act: () => controls.action({ do: act, conflict: conflict.id }),
   })
-  if (use === null) return [entry(`${GENERAL.fine}: ${words}`, 'fine'), { is: 'line' }]
-  return [entry(`${use}: ${words}`, 'use-that'), entry(keepLabel(conflict), 'fine'), { is: 'line' }]
+  if (use === null) return [entry(`${GENERAL.fine}: ${text}`, 'fine'), { is: 'line' }]
+  return [entry(`${use}: ${text}`, 'use-that'), entry(keepLabel(conflict), 'fine'), { is: 'line' }]
 }
 
 interface ListMenuActions {

@@ -19,7 +19,7 @@
   <a class="entry" href={list.link}>
     <span class="name" dir="auto" translate="no">{list.name}</span>
     <span class="meta">{summary.holds}</span>
-    <span class="has"><UserText words={summary.has} /></span>
+    <span class="has"><UserText text={summary.has} /></span>
     <span class="boats">
       {#each list.boats.slice(0, BOATS_MAX) as boat (boat.tab)}
         <Boat is={!boat.inTouch ? 'lost' : boat.leads ? 'leader' : 'follower'} hue={boat.person.flag.hue} />

@@ -28,18 +28,18 @@
 </script>
 
 <section aria-labelledby={id}>
-  <h2 {id}><UserText words={MOVED.title(site)} /></h2>
+  <h2 {id}><UserText text={MOVED.title(site)} /></h2>
   {#if toCopy.length > 0}
     <p>{MOVED.asCopies}</p>
     <ul>
       {#each toCopy as list (list.id)}<li><bdi translate="no">{list.name}</bdi></li>{/each}
     </ul>
     <button type="button" class="button solid" onclick={() => sendLists(to, savedCopy(toCopy))}
-      ><span><UserText words={MOVED.copyTo(site)} /></span></button
+      ><span><UserText text={MOVED.copyTo(site)} /></span></button
     >
     <div role="status">
       {#if missing !== null}
-        <p class="trouble"><UserText words={notInCopy(missing)} /></p>
+        <p class="trouble"><UserText text={notInCopy(missing)} /></p>
         <p>{MOVED.ifNothing}</p>
       {/if}
     </div>

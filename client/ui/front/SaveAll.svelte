@@ -35,7 +35,7 @@
 <Sheet title={EVERYTHING.save} {onclose}>
   <p>{EVERYTHING.whatItHas}</p>
   <p>{EVERYTHING.comesBackAs}</p>
-  <p class="trouble" role="alert"><UserText words={notInCopy(missing)} /></p>
+  <p class="trouble" role="alert"><UserText text={notInCopy(missing)} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}</button>
     <!-- svelte-ignore a11y_autofocus: this is the dialog's main control. -->

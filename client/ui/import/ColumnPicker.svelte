@@ -8,7 +8,7 @@
 
   const NONE = 'none'
   let table = $derived(choice.table)
-  const optionsOf = (names: readonly string[]) => names.map((words, at) => ({ value: String(at), words }))
+  const optionsOf = (names: readonly string[]) => names.map((label, at) => ({ value: String(at), label }))
 
   function chooseItems(value: string): void {
     choice.items = Number(value)
@@ -34,7 +34,7 @@
     <span>{IMPORT_EXPORT.ticksAreIn}</span>
     <Choice
       label={IMPORT_EXPORT.ticksAreIn}
-      options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...optionsOf(table.boxes)]}
+      options={[{ value: NONE, label: IMPORT_EXPORT.noColumn }, ...optionsOf(table.boxes)]}
       bind:value={() => String(choice.done ?? NONE), chooseDone}
     />
   </div>
@@ -44,7 +44,7 @@
     <span>{IMPORT_EXPORT.sectionsAreIn}</span>
     <Choice
       label={IMPORT_EXPORT.sectionsAreIn}
-      options={[{ value: NONE, words: IMPORT_EXPORT.noColumn }, ...optionsOf(table.sections)]}
+      options={[{ value: NONE, label: IMPORT_EXPORT.noColumn }, ...optionsOf(table.sections)]}
       bind:value={() => String(choice.sections ?? NONE), chooseSections}
     />
   </div>

@@ -101,7 +101,7 @@
       {/each}
     </ul>
   {/if}
-  <p class="trouble" role="alert"><UserText words={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
+  <p class="trouble" role="alert"><UserText text={excess > 0 && taken.length > 0 ? tooManyItemsText(excess) : ''} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{IMPORT_EXPORT.cancel}</button>
     <button type="button" class="button solid" disabled={taken.length === 0 || excess > 0} onclick={add}

@@ -42,7 +42,7 @@
   <div class="head" class:out={isLeft}>
     <b dir="auto" translate="no">{list.name}</b>
     {#if why !== null}
-      <span class="trouble"><UserText words={why} /></span>
+      <span class="trouble"><UserText text={why} /></span>
     {:else if isLeft && list.isNotes}
       <span>{IMPORT_EXPORT.note}</span>
     {:else}

@@ -196,7 +196,7 @@
       onpaste={(event) => handlePaste(event, (items) => add(items, text))}
       data-add
       {@attach attachInput}
-      {@attach refuseHugeText((words) => controls.showToast(words))}
+      {@attach refuseHugeText((text) => controls.showToast(text))}
       {@attach focusIfEmpty}></textarea>
   </span>
   <span class="there" class:shown={duplicate !== null}>

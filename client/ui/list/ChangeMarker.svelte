@@ -6,7 +6,7 @@
   import UserText from '../components/UserText.svelte'
   import { changeText } from '../messages/missed-changes.ts'
 
-  let { item, news, controls, quiet }: { item: ItemId; news: ActivityEntry; controls: Controls; quiet: boolean } = $props()
+  let { item, activity, controls, quiet }: { item: ItemId; activity: ActivityEntry; controls: Controls; quiet: boolean } = $props()
 
   function markSeenWhenVisible(edge: HTMLElement): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -23,7 +23,7 @@
 </script>
 
 <i class="edge" {@attach markSeenWhenVisible}></i>
-<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><UserText words={changeText(news)} /></span></span>
+<span class={quiet ? 'hide' : 'say'} id="changed-{item}"><span><UserText text={changeText(activity)} /></span></span>
 
 <style>
   .edge {

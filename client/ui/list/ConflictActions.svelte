@@ -4,7 +4,7 @@
   import { GENERAL } from '../messages/general.ts'
 
   interface Props {
-    words: string
+    text: string
     /** Label of the apply button. Null if there is no version to apply. */
     use?: string | null
     /** Label of the dismiss button. */
@@ -12,11 +12,11 @@
     onuse?: () => void
     onkeep: () => void
   }
-  let { words, use = null, keep = GENERAL.fine, onuse, onkeep }: Props = $props()
+  let { text, use = null, keep = GENERAL.fine, onuse, onkeep }: Props = $props()
 </script>
 
 <div class="decide">
-  <span><UserText {words} /></span>
+  <span><UserText {text} /></span>
   <span class="acts">
     {#if use !== null}<button type="button" class="button line small" onclick={onuse}>{use}</button>{/if}
     <button type="button" class="button small" onclick={onkeep}>{keep}</button>

@@ -9,9 +9,9 @@
 </script>
 
 {#each conflicts as conflict (conflict.id)}
-  {@const [words, use] = conflictTexts(conflict, controls.offline.device)}
+  {@const [text, use] = conflictTexts(conflict, controls.offline.device)}
   <ConflictActions
-    {words}
+    {text}
     {use}
     keep={keepLabel(conflict)}
     onuse={() => controls.action({ do: 'use-that', conflict: conflict.id })}

@@ -38,7 +38,7 @@
         <span class="text">
           <span dir="auto" translate="no">{text}</span>
           {#if heading}<small>{DELETED.heading}</small>{/if}
-          <small><UserText words={deletedByText({ by, at }, Date.now())} /></small>
+          <small><UserText text={deletedByText({ by, at }, Date.now())} /></small>
         </span>
         <button type="button" class="button small square" aria-label={historyLabel(text)} onclick={() => onhistory(id)}>
           <Icon name="clock" />

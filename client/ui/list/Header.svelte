@@ -8,14 +8,14 @@
 
   interface Props {
     line: 'solid' | 'dashed' | 'still'
-    sailing?: JoinIndicator | null
+    joinIndicator?: JoinIndicator | null
     /** The search field, next to the home link. On a phone it fills the header. */
     search?: Snippet
     children: Snippet
   }
-  let { line, sailing = null, search, children }: Props = $props()
+  let { line, joinIndicator = null, search, children }: Props = $props()
 
-  let progressWidth = $derived(`max(${sailing?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
+  let progressWidth = $derived(`max(${joinIndicator?.along ?? 0} * (100% - var(--harbour)), var(--berth))`)
 </script>
 
 <header class="masthead {line}">
@@ -23,20 +23,20 @@
   {@render search?.()}
   <span class="grow"></span>
   {@render children()}
-  {#if sailing !== null}
-    {#if sailing.wake !== null}
+  {#if joinIndicator !== null}
+    {#if joinIndicator.wake !== null}
       <span
         class="wake"
         style:width={progressWidth}
         role="progressbar"
         aria-label={GENERAL.copying}
-        aria-valuenow={Math.round(sailing.wake * 100)}
+        aria-valuenow={Math.round(joinIndicator.wake * 100)}
         aria-valuemin="0"
         aria-valuemax="100"
       ></span>
     {/if}
-    <span class="sailing" style:translate="calc(({progressWidth} - 100%) * var(--ahead)) 0"
-      ><Boat is="follower" hue={sailing.hue} size={32} /></span
+    <span class="join-indicator" style:translate="calc(({progressWidth} - 100%) * var(--ahead)) 0"
+      ><Boat is="follower" hue={joinIndicator.hue} size={32} /></span
     >
   {/if}
 </header>
@@ -98,7 +98,7 @@
     transition: width var(--move) var(--ease);
   }
   /* A header-wide box with the boat at its end. It moves by `translate`, which needs no layout. */
-  .sailing {
+  .join-indicator {
     position: absolute;
     inset: auto 0 1px;
     z-index: 2;
@@ -108,7 +108,7 @@
     transition: translate var(--move) var(--ease);
     pointer-events: none;
   }
-  .sailing:dir(rtl) {
+  .join-indicator:dir(rtl) {
     --ahead: -1;
   }
   @media (max-width: 63.99rem) {
@@ -116,7 +116,7 @@
       --harbour: 23rem;
     }
     /* Hides the status text when the search field or the progress boat needs the space. */
-    .masthead:has(.sailing, :global([role='search'])) :global(.words) {
+    .masthead:has(.join-indicator, :global([role='search'])) :global(.status-text) {
       display: none;
     }
   }

@@ -7,9 +7,9 @@
   import { restoreLabel, DELETED, historyLabel } from '../messages/deleted.ts'
   import { historyEventText, HISTORY } from '../messages/history.ts'
 
-  let { history, says, me, onuse, onclose }: HistoryProps = $props()
+  let { history, currentText, me, onuse, onclose }: HistoryProps = $props()
 
-  let text = $derived(says ?? history.events.find((event) => event.text !== null)?.text ?? '')
+  let text = $derived(currentText ?? history.events.find((event) => event.text !== null)?.text ?? '')
 </script>
 
 <Sheet title={HISTORY.title} label={historyLabel(text)} {onclose}>
@@ -21,9 +21,9 @@
         >
         <span class="text">
           {#if event.text !== null}<span dir="auto" translate="no">{event.text}</span>{/if}
-          <small><UserText words={historyEventText(event, me, Date.now())} /></small>
+          <small><UserText text={historyEventText(event, me, Date.now())} /></small>
         </span>
-        {#if event.text !== null && event.text !== says}
+        {#if event.text !== null && event.text !== currentText}
           {@const earlier = event.text}
           <button type="button" class="button small line" aria-label={restoreLabel(earlier)} onclick={() => onuse(earlier)}
             >{DELETED.back}</button

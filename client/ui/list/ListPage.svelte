@@ -87,7 +87,7 @@
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
   const hasPendingEdits = sustained(() => 'items' in list && controls.index.of(list.items).pending.length > 0, 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
-  const choosing = sustained(() => view.clusterView.mood === 'choosing', 600)
+  const choosing = sustained(() => view.clusterView.health === 'choosing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
   let hasNewLink = $derived(view.replacement?.isNew === true)
@@ -112,10 +112,10 @@
   $effect(() => {
     // A new toast from the view replaces a local toast.
     if (toast === null) return
-    const words = toastText(toast)
+    const text = toastText(toast)
     untrack(() => {
       controls.toast = null
-      controls.announcer.announce(words)
+      controls.announcer.announce(text)
     })
   })
   $effect(() => {
@@ -125,8 +125,8 @@
     if (older !== null && older.is !== 'unsure') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
   })
   $effect(() => {
-    const words = copy
-    if (words !== null) untrack(() => controls.announcer.announce(words))
+    const text = copy
+    if (text !== null) untrack(() => controls.announcer.announce(text))
   })
   $effect(() => setNoticeAttribute(notice !== null))
   $effect(() => () => setNoticeAttribute(false))
@@ -140,19 +140,19 @@
   const isAlone = sustained(() => controls.offline.away !== null, 1_500)
   // Delayed, because connecting to a peer takes seconds.
   const isByItself = sustained(() => controls.offline.missed.length > 0, 4_000)
-  let conflicts = $derived(view.goingOn?.conflicts ?? [])
+  let conflicts = $derived(view.recovery?.conflicts ?? [])
   let gone = $derived(conflicts.filter(({ is }) => is === 'gone'))
   let copy = $derived.by(() => {
     if (list.at === 'reading') return othersCopyText(list)
     const { away, missed, missedChanges: meanwhile } = controls.offline
     if (away !== null && !isAlone.on) return null
-    if (isByItself.on && meanwhile.news.length === 0) return newerChangesText(missed)
-    return ownCopyText(view.goingOn?.copy ?? null, away, Date.now())
+    if (isByItself.on && meanwhile.activity.length === 0) return newerChangesText(missed)
+    return ownCopyText(view.recovery?.copy ?? null, away, Date.now())
   })
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
     if (list.at === 'waiting' || list.at === 'reading' || notice?.is === 'replaced' || controls.offline.away !== null) return 'still'
     if (list.at !== 'here') return 'solid'
-    return view.clusterView.mood === 'too-few' || choosing.on ? 'dashed' : 'solid'
+    return view.clusterView.health === 'too-few' || choosing.on ? 'dashed' : 'solid'
   })
   let clusterView = $derived(
     // Omit this tab while joining: the header already draws its boat as the progress indicator.
@@ -222,17 +222,17 @@
   class="flotilla"
   class:findable={hasUsedFind}
   style:--ring={controls.offline.away === null ? null : 'var(--edge)'}
-  data-mood={view.clusterView.mood}
+  data-health={view.clusterView.health}
   data-at={list.at}
 >
-  <Header {line} sailing={joinIndicatorOf(view)}>
+  <Header {line} joinIndicator={joinIndicatorOf(view)}>
     {#snippet search()}
       {#if controls.search !== null}<SearchField {controls} onclose={endSearch} />{/if}
     {/snippet}
     {#if list.at !== 'looking' && view.replacement?.isReplaced !== true}
       <ClusterButton
         {clusterView}
-        words={joinStatusText(view)}
+        statusOverride={joinStatusText(view)}
         open={screen.panel}
         onclick={() => {
           isPanelByKey = false
@@ -302,7 +302,7 @@
         clusterView={view.clusterView}
         {parts}
         whole={screen.whole === true}
-        offer={view.goingOn?.offer ?? null}
+        offer={view.recovery?.offer ?? null}
         {onaction}
         byKey={isPanelByKey}
         ongoon={() => (controls.sheet = 'go-on')}
@@ -314,7 +314,7 @@
   {#if controls.toast !== null}
     {@const own = controls.toast}
     {#key own}<Toast
-        words={own.words}
+        text={own.text}
         buttons={own.label === null ? [] : [{ label: own.label, act: own.act }]}
         onend={() => (controls.toast = null)}
       />{/key}
@@ -322,7 +322,7 @@
     {@const { id } = toast}
     {#key id}
       <Toast
-        words={toastText(toast)}
+        text={toastText(toast)}
         buttons={toastButtons(toast, controls, onaction)}
         onend={() => onaction({ do: 'dismiss-toast', toast: id })}
       />

@@ -34,7 +34,7 @@
 
   $effect(() => {
     // There is a leader again, so forcing a new cluster is no longer offered.
-    if (controls.sheet === 'go-on' && !view.goingOn?.offer) controls.sheet = null
+    if (controls.sheet === 'go-on' && !view.recovery?.offer) controls.sheet = null
     // Another user was first, which the notice says.
     if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) controls.sheet = null
     // The answer is stored, by this tab or another.
@@ -78,7 +78,7 @@
   <ForgetSheet
     {name}
     elsewhere={view.elsewhere}
-    pending={items.filter(({ standing }) => standing.is === 'pending').length}
+    pending={items.filter(({ status }) => status.is === 'pending').length}
     onforget={(fromServer) => {
       controls.sheet = null
       controls.drafts.forget()
@@ -96,7 +96,7 @@
       load={parts.history}
       props={{
         history,
-        says: items.find(({ id }) => id === of)?.text ?? null,
+        currentText: items.find(({ id }) => id === of)?.text ?? null,
         me: view.me,
         onuse: (text) => {
           controls.sheet = null
@@ -125,8 +125,8 @@
   <Lazy load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
 {:else if controls.sheet === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
-{:else if controls.sheet === 'go-on' && view.goingOn?.offer}
-  {@const [title, text] = forceClusterQuestion(view.goingOn.offer)}
+{:else if controls.sheet === 'go-on' && view.recovery?.offer}
+  {@const [title, text] = forceClusterQuestion(view.recovery.offer)}
   <AskSheet
     {title}
     {text}

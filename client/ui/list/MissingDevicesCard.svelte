@@ -8,12 +8,12 @@
 
   let { missing, kept, onask }: { missing: readonly Tab[]; kept: number; onask: () => void } = $props()
 
-  let words = $derived(missingTexts(missing, kept, Date.now()))
+  let texts = $derived(missingTexts(missing, kept, Date.now()))
 </script>
 
 <div class="missing">
   <Icon name={deviceIcon(missing.map(({ device }) => device))} size={22} />
-  <p><UserText words={words[0]} /><small><UserText words={words[1]} /></small></p>
+  <p><UserText text={texts[0]} /><small><UserText text={texts[1]} /></small></p>
   <button type="button" class="button line small" onclick={onask}>{forceClusterLabel(missing)}</button>
 </div>
 

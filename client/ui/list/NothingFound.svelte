@@ -17,8 +17,8 @@
 
 {#if query !== '' && controls.visible.length === 0}
   <p>
-    <span><UserText words={ITEM.nothingWith(isolate(query))} /></span>
-    <button type="button" class="button small text" onclick={add}><span><UserText words={ITEM.addThis(isolate(query))} /></span></button>
+    <span><UserText text={ITEM.nothingWith(isolate(query))} /></span>
+    <button type="button" class="button small text" onclick={add}><span><UserText text={ITEM.addThis(isolate(query))} /></span></button>
   </p>
 {/if}
 

@@ -21,7 +21,7 @@
   let { notice, aboveDock, onact }: Props = $props()
 
   let appearance = $derived(appearanceOf(notice))
-  let words = $derived(noticeTexts(notice, Date.now()))
+  let texts = $derived(noticeTexts(notice, Date.now()))
 
   let slot: HTMLElement
   let banner: HTMLElement
@@ -71,8 +71,8 @@
       {/if}
     </span>
     <div>
-      <b><UserText words={words[0]} /></b>
-      <p><UserText words={words[1]} /></p>
+      <b><UserText text={texts[0]} /></b>
+      <p><UserText text={texts[1]} /></p>
     </div>
     <div class="acts">
       {#each appearance.acts as act, i (act)}

@@ -34,7 +34,7 @@
       <li>
         {#if change.was !== null}<del dir="auto" translate="no">{change.was}</del>{/if}
         <span dir="auto" translate="no">{change.text}</span>
-        <small><UserText words={describe(change)} /></small>
+        <small><UserText text={describe(change)} /></small>
       </li>
     {/each}
   </ul>

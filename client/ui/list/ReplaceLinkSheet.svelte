@@ -17,7 +17,7 @@
   const TEXTS = textsOf('replaceLink')
   let obstacle = $derived(view.replacement?.obstacle ?? null)
   let isUnderWay = $derived(view.replacement?.isUnderWay === true)
-  let offer = $derived(obstacle === 'noMajority' ? (view.goingOn?.offer ?? null) : null)
+  let offer = $derived(obstacle === 'noMajority' ? (view.recovery?.offer ?? null) : null)
   let isOff = $derived(obstacle !== null || isUnderWay)
   let status = $derived(obstacle === null ? (isUnderWay ? TEXTS.working : '') : TEXTS[obstacle])
 </script>

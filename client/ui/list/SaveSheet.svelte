@@ -33,10 +33,10 @@
 <Sheet title={GENERAL.saveACopy} {onclose}>
   <ul>
     {#each Object.keys(EXPORTERS) as Kind[] as kind (kind)}
-      {@const [words, use] = COPIES[kind]}
+      {@const [label, use] = COPIES[kind]}
       <li>
         <button type="button" onclick={() => save(kind)}>
-          <b>{words}</b><small>{use}</small>
+          <b>{label}</b><small>{use}</small>
         </button>
       </li>
     {/each}

@@ -62,7 +62,7 @@
   const late = deadlinePassed(() =>
     waiting.length === 0
       ? null
-      : Math.min(...waiting.map((item) => (item.standing.is === 'pending' ? item.standing.since : Infinity))) + LATE_MS,
+      : Math.min(...waiting.map((item) => (item.status.is === 'pending' ? item.status.since : Infinity))) + LATE_MS,
   )
 
   $effect.pre(() => {
@@ -143,7 +143,7 @@
 </div>
 <p class="about">
   {#if instead !== null}
-    <span class="sea copying"><UserText words={instead} /></span>
+    <span class="sea copying"><UserText text={instead} /></span>
   {:else if total === 0}
     <span>{GENERAL.nothingYet}</span>
   {:else}
@@ -157,22 +157,22 @@
       {#if controls.offline.away === null}
         <span><b>{ITEM.notYetAgreed(waiting.length)}</b></span>
       {:else}
-        <span><UserText words={waitsFor(controls.offline.away, waiting.length)} /></span>
+        <span><UserText text={waitsFor(controls.offline.away, waiting.length)} /></span>
       {/if}
     {/if}
   {/if}
 </p>
 {#if conflicts.length > 0 && !locked}<div class="conflict"><Conflicts {conflicts} {controls} /></div>{/if}
-{#if copy !== null || missedChanges.news.length > 0 || conflicts.length === 0}
+{#if copy !== null || missedChanges.activity.length > 0 || conflicts.length === 0}
   <p class="since">
     {#if copy !== null}
-      {#key copy}<UserText words={copy} />{/key}
+      {#key copy}<UserText text={copy} />{/key}
       {#if offersServer}{GENERAL.stop}{GENERAL.space}<button type="button" class="offer" onclick={() => (controls.sheet = 'share')}
           >{SERVER.keep}</button
         >{/if}
-    {:else if missedChanges.news.length > 0}
+    {:else if missedChanges.activity.length > 0}
       <button type="button" onclick={() => scrollToNextChange(controls)}>
-        <UserText words={summarizeChanges(missedChanges.news, missedChanges.since, Date.now())} />
+        <UserText text={summarizeChanges(missedChanges.activity, missedChanges.since, Date.now())} />
       </button>
     {/if}
   </p>

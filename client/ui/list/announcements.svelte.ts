@@ -29,13 +29,17 @@ export function describeActivity(activity: readonly ActivityEntry[], me: PersonI
     .map(([first, ...more]) => {
       const who = first!.by === null ? GENERAL.somebody : first!.by.id === me ? null : withoutIsolates(nameOf(first!.by))
       const { did, what, heading } = more.at(-1) ?? first!
-      if (did === 'sorted') return EVENT_TEXTS.says(who, did, EVENT_TEXTS.theList)
-      return EVENT_TEXTS.says(who, did, more.length === 0 || did === 'renamed' || heading ? short(what) : count(more.length + 1, 'item'))
+      if (did === 'sorted') return EVENT_TEXTS.announcement(who, did, EVENT_TEXTS.theList)
+      return EVENT_TEXTS.announcement(
+        who,
+        did,
+        more.length === 0 || did === 'renamed' || heading ? short(what) : count(more.length + 1, 'item'),
+      )
     })
     .join(GENERAL.space)
 }
 
-const isLate = ({ standing }: Item): boolean => standing.is === 'pending' && Date.now() - standing.since > LONG_MS
+const isLate = ({ status }: Item): boolean => status.is === 'pending' && Date.now() - status.since > LONG_MS
 
 export class Announcer {
   polite = $state('')
@@ -72,11 +76,11 @@ export class Announcer {
   }
 
   #announceActivity(view: View): void {
-    const newest = view.news.at(-1)?.number ?? this.#lastNumber ?? 0
+    const newest = view.activity.at(-1)?.number ?? this.#lastNumber ?? 0
     // Changes from before the page was opened are not announced.
     const since = this.#lastNumber ?? newest
     this.#lastNumber = Math.max(since, newest)
-    this.#batch.push(...view.news.filter((activity) => activity.number > since))
+    this.#batch.push(...view.activity.filter((activity) => activity.number > since))
     if (this.#batch.length === 0 || this.#timer !== null) return
     this.#timer = setTimeout(() => {
       this.#timer = null
@@ -90,7 +94,7 @@ export class Announcer {
     const { removed, added } = diffRows(this.#items, view.list.items)
     this.#items = view.list.items
     const late = new Set(removed.filter(isLate).map(({ id }) => id))
-    const agreed = added.filter(({ id, standing }) => standing.is === 'agreed' && late.has(id)).length
+    const agreed = added.filter(({ id, status }) => status.is === 'agreed' && late.has(id)).length
     for (const { holder, text } of added) if (holder?.wasFirst === true) this.#announceLostTake(holder, text)
     if (agreed > 0) this.announce(EVENT_TEXTS.editsAgreed(agreed))
   }
@@ -103,7 +107,7 @@ export class Announcer {
 
   #announceQuorumLoss(view: View): void {
     // A tab that is offline with its own copy shows that below the title, and needs no alert.
-    const tooFew = view.clusterView.mood === 'too-few' && view.list.at === 'here' && !isAlone(view.clusterView)
+    const tooFew = view.clusterView.health === 'too-few' && view.list.at === 'here' && !isAlone(view.clusterView)
     if (tooFew && !this.#tooFew) {
       this.assertive = CLUSTER.cutOff(clusterStatusText(view.clusterView, { sending: false, choosing: false }).join(''))
     } else if (!tooFew && this.#tooFew) {

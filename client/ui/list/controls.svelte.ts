@@ -29,7 +29,7 @@ import { heldItemText, TAKING } from '../messages/taking.ts'
 export { DRAFT, type Editing } from '../rows/editing.ts'
 
 export interface LocalToast {
-  readonly words: string
+  readonly text: string
   readonly label: string | null
   readonly act: () => void
 }
@@ -198,11 +198,15 @@ export class Controls extends RowEditing {
   }
 
   /**
-   * Adds remembered lines to their sections, and others to the section `chosen` or else at the end. `stood`: the field's text before a list
+   * Adds remembered lines to their sections, and others to the section `chosen` or else at the end. `textBeforePaste`: the field's text before a list
    * was pasted, or null if nothing was pasted.
    */
-  addAtEnd(what: string | readonly NewItem[], stood: string | null = null, chosen: ItemId | null = null): Additions {
-    return this.add(this.items.at(-1)?.id ?? null, this.#inSections(typeof what === 'string' ? linesOf(what) : what, chosen), stood)
+  addAtEnd(what: string | readonly NewItem[], textBeforePaste: string | null = null, chosen: ItemId | null = null): Additions {
+    return this.add(
+      this.items.at(-1)?.id ?? null,
+      this.#inSections(typeof what === 'string' ? linesOf(what) : what, chosen),
+      textBeforePaste,
+    )
   }
 
   #inSections(lines: readonly NewItem[], chosen: ItemId | null): readonly NewItem[] {
@@ -380,9 +384,9 @@ export class Controls extends RowEditing {
     this.order.regroup(this.done.inOrder(this.items), done)
   }
 
-  showToast(words: string, label: string | null = null, act: () => void = () => {}): void {
-    this.toast = { words, label, act }
-    this.announcer.announce(words)
+  showToast(text: string, label: string | null = null, act: () => void = () => {}): void {
+    this.toast = { text, label, act }
+    this.announcer.announce(text)
   }
 
   end(): void {

@@ -20,12 +20,12 @@ export class OfflineState {
   }
 
   receive(view: View): void {
-    const { list, clusterView, goingOn } = view
+    const { list, clusterView, recovery } = view
     this.missedChanges.receive(view)
     this.away = list.at === 'here' && isAlone(clusterView) ? absentees(clusterView) : null
     this.missed = this.away === null && clusterView.tabs.every(({ mine }) => mine) ? view.missed : []
     this.device = clusterView.tabs.find(({ me }) => me)?.device ?? null
-    const conflicts = goingOn?.conflicts ?? []
+    const conflicts = recovery?.conflicts ?? []
     if (conflicts.length + this.conflicts.size > 0) this.conflicts = byItem(conflicts)
   }
 }

@@ -30,7 +30,7 @@ export class Duplicates {
       if (this.#byKey.get(key)?.size === 0) this.#byKey.delete(key)
     }
     for (const item of added)
-      if (item.standing.is !== 'refused') this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
+      if (item.status.is !== 'refused') this.#byKey.set(keyOf(item), (this.#byKey.get(keyOf(item)) ?? new Set<Item>()).add(item))
     for (const key of [...removed, ...added].map(keyOf)) {
       if ((this.#byKey.get(key)?.size ?? 0) > 1) this.#sharedKeys.add(key)
       else this.#sharedKeys.delete(key)
@@ -45,7 +45,7 @@ export class Duplicates {
     const repeated: ItemId[] = []
     for (const item of this.#items) {
       const key = keyOf(item)
-      if (item.done || item.standing.is === 'refused' || !this.#sharedKeys.has(key)) continue
+      if (item.done || item.status.is === 'refused' || !this.#sharedKeys.has(key)) continue
       if (!firstSessions.has(key)) firstSessions.set(key, sessionOf(item))
       else if (firstSessions.get(key) !== sessionOf(item)) repeated.push(item.id)
     }

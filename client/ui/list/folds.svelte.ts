@@ -15,7 +15,7 @@ export class Folds {
   readonly #awaited = { texts: new Set<string>(), ids: new Set<ItemId>() }
 
   constructor(list: string) {
-    this.#stored = new SharedValue(`flotilla-folded:${list}`, (ids) => (Array.isArray(ids) ? (ids as ItemId[]) : []))
+    this.#stored = new SharedValue<readonly string[]>(`flotilla-folded:${list}`, (ids) => (Array.isArray(ids) ? (ids as ItemId[]) : []))
     this.#folded = new Set(this.#stored.value)
   }
 

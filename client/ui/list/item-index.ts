@@ -22,7 +22,7 @@ export class ItemIndex {
     }
     for (const item of added) {
       this.#byId.set(item.id, item)
-      if (item.standing.is === 'pending') this.#pending.add(item)
+      if (item.status.is === 'pending') this.#pending.add(item)
       if (item.done) this.#doneCount++
       if (!item.heading) this.#itemCount++
     }

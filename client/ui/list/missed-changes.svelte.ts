@@ -16,7 +16,7 @@ export class MissedChanges {
   /** The last change of each item. */
   changed = $state.raw<ReadonlyMap<ItemId, ActivityEntry>>(new Map())
   /** All changes since `since`, oldest first. */
-  news = $state.raw<readonly ActivityEntry[]>([])
+  activity = $state.raw<readonly ActivityEntry[]>([])
   since: Millis = 0
   readonly #key: string
   /** The number of the newest change that was processed. Null before the first. */
@@ -33,22 +33,22 @@ export class MissedChanges {
     this.#awaySince = seen > 0 ? seen : null
   }
 
-  receive({ list, clusterView, news, me }: View, now = Date.now()): void {
+  receive({ list, clusterView, activity, me }: View, now = Date.now()): void {
     this.#me = me.id
     if (this.changed.size > 0 && 'items' in list) this.#prune(new Set(list.items.map(({ id }) => id)))
-    else if (this.news.length > 0 && now - this.#recordedAt > SEEN_MS) this.news = []
+    else if (this.activity.length > 0 && now - this.#recordedAt > SEEN_MS) this.activity = []
     if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#awaySince = null
-    const isHere = document.visibilityState === 'visible' && (clusterView.mood === 'agree' || clusterView.mood === 'alone')
+    const isHere = document.visibilityState === 'visible' && (clusterView.health === 'agree' || clusterView.health === 'alone')
     if (!isHere) {
       this.#awaySince ??= now
       this.#backAt = null
     } else if (this.#awaySince !== null) this.#backAt ??= now
-    const newest = news.at(-1)?.number ?? this.#lastNumber ?? 0
+    const newest = activity.at(-1)?.number ?? this.#lastNumber ?? 0
     const lastNumber = this.#lastNumber ?? 0
     this.#lastNumber = Math.max(newest, lastNumber)
     if (this.#awaySince !== null && now - this.#awaySince >= AWAY_MS)
       this.#record(
-        news.filter(({ number }) => number > lastNumber),
+        activity.filter(({ number }) => number > lastNumber),
         this.#awaySince,
       )
   }
@@ -71,7 +71,7 @@ export class MissedChanges {
 
   #setChanged(changed: ReadonlyMap<ItemId, ActivityEntry>): void {
     this.changed = changed
-    if (changed.size === 0) this.news = []
+    if (changed.size === 0) this.activity = []
   }
 
   /** Call when the page is hidden. Stores when the user last saw the list. */
@@ -83,14 +83,14 @@ export class MissedChanges {
   }
 
   #record(all: readonly ActivityEntry[], left: Millis): void {
-    const news = all.filter(({ by }) => by?.id !== this.#me)
-    if (news.length === 0) return
-    if (this.news.length === 0) this.since = left
+    const activity = all.filter(({ by }) => by?.id !== this.#me)
+    if (activity.length === 0) return
+    if (this.activity.length === 0) this.since = left
     this.#recordedAt = Date.now()
-    this.news = [...this.news, ...news]
+    this.activity = [...this.activity, ...activity]
     this.changed = new Map([
       ...this.changed,
-      ...news.flatMap((one) => (one.item === null || one.did === 'deleted' ? [] : [[one.item, one] as const])),
+      ...activity.flatMap((one) => (one.item === null || one.did === 'deleted' ? [] : [[one.item, one] as const])),
     ])
   }
 }

@@ -54,10 +54,10 @@ export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
 
 /** The view's notices plus the recovery notices. A tab that is offline with its own copy shows that below the title instead. */
 export function noticesIn(view: View): readonly ShownNotice[] {
-  const { notices, list, clusterView, goingOn } = view
+  const { notices, list, clusterView, recovery } = view
   const keeper = keeperProblem(view)
   const isOffline = list.at === 'here' && isAlone(clusterView) && keeper === null
-  const isSettled = isOffline || goingOn?.isUnderWay === true
+  const isSettled = isOffline || recovery?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
   const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
   const all = [...keeperNotices(view), ...recoveryNotices(view), ...remaining]
@@ -85,8 +85,8 @@ function keeperNotices({ onServer, list, notices }: View): readonly RecoveryNoti
   return problem === null ? [] : [{ is: 'keeper-refused', problem }]
 }
 
-function recoveryNotices({ goingOn, list, clusterView }: View): readonly RecoveryNotice[] {
-  const { offer = null, back = null, conflicts = [] } = goingOn ?? {}
+function recoveryNotices({ recovery, list, clusterView }: View): readonly RecoveryNotice[] {
+  const { offer = null, back = null, conflicts = [] } = recovery ?? {}
   const notices: RecoveryNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
   if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'go-on', missing: offer.missing, kept: clusterView.sending })

@@ -27,13 +27,13 @@ export class PendingAdds {
     return true
   }
 
-  /** `stood`: the field's text before a list was pasted. Null if nothing was pasted. */
-  add(after: ItemId | null, additions: Additions, stood: string | null = null): void {
+  /** `textBeforePaste`: the field's text before a list was pasted. Null if nothing was pasted. */
+  add(after: ItemId | null, additions: Additions, textBeforePaste: string | null = null): void {
     const follows = this.#isWaiting && this.#pending?.after === after
     // Lines with a section appear elsewhere.
     if (!this.#isWaiting && additions.items.some(({ section }) => section === undefined)) this.#await(after)
     else if (additions.items.length > 0 || additions.untick !== undefined) this.#order.expectOwn()
-    this.#action({ do: 'add', after, ...additions, ...(follows && { follows }), ...(stood !== null && { stood }) })
+    this.#action({ do: 'add', after, ...additions, ...(follows && { follows }), ...(textBeforePaste !== null && { textBeforePaste }) })
   }
 
   get #isWaiting(): boolean {

@@ -229,17 +229,17 @@ export abstract class RowEditing {
   }
 
   /** Adds typed or pasted lines. Only for a single typed line has the user seen the warning about a duplicate. */
-  protected add(below: ItemId | null, lines: readonly NewItem[], stood: string | null = null): Additions {
+  protected add(below: ItemId | null, lines: readonly NewItem[], textBeforePaste: string | null = null): Additions {
     if (lines.length === 0) return { items: [] }
-    const plan = this.duplicates.plan(lines, stood === null && lines.length === 1)
-    this.addPlanned(below, plan, stood)
+    const plan = this.duplicates.plan(lines, textBeforePaste === null && lines.length === 1)
+    this.addPlanned(below, plan, textBeforePaste)
     return plan
   }
 
-  addPlanned(below: ItemId | null, additions: Additions, stood: string | null = null): void {
+  addPlanned(below: ItemId | null, additions: Additions, textBeforePaste: string | null = null): void {
     // The ghost row of a deleted item exists only in this tab, so add after the item above it.
     const after = below !== null && this.ghost.is(below) ? predecessor(this.order.latest, below) : below
-    this.adding.add(after, additions, stood)
+    this.adding.add(after, additions, textBeforePaste)
   }
 
   protected resume(items: readonly Item[]): void {

@@ -11,8 +11,8 @@ export class UnseenAdditions {
     if (!isHidden || this.#seen === null) this.#seen = list.items
     if (this.#seen === list.items) return []
     const wasDone = new Map<ItemId, boolean>(this.#seen.map(({ id, done }) => [id, done]))
-    return list.items.filter(({ id, done, heading, standing }) => {
-      if (done || heading === true || standing.is !== 'agreed' || wasDone.get(id) === false) return false
+    return list.items.filter(({ id, done, heading, status }) => {
+      if (done || heading === true || status.is !== 'agreed' || wasDone.get(id) === false) return false
       const action = wasDone.has(id) ? 'reopened' : 'added'
       return did(id).find((one) => one.did === action)?.by.id !== me.id
     })

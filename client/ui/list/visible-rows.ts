@@ -45,4 +45,4 @@ function isHiddenWhole({ heading, items }: Section, { edited, draftAfter, hasCon
 }
 
 /** The user's text was refused or overwritten, which a fold must not conceal. */
-const needsDecision = ({ standing, other }: Item): boolean => standing.is === 'refused' || other !== undefined
+const needsDecision = ({ status, other }: Item): boolean => status.is === 'refused' || other !== undefined

@@ -14,9 +14,9 @@ export function clusterStatusText(
   shows: { readonly sending: boolean; readonly choosing: boolean },
 ): readonly [string, string] {
   const all = cluster.tabs.length
-  if (cluster.isConnecting === true && cluster.mood === 'too-few') return CLUSTER.connecting(all)
+  if (cluster.isConnecting === true && cluster.health === 'too-few') return CLUSTER.connecting(all)
   if (isAlone(cluster)) return CLUSTER.onlyYou
-  if (cluster.mood === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
+  if (cluster.health === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
   if (shows.choosing) return [CLUSTER.choosing, '']
   if (shows.sending) return [CLUSTER.sending(cluster.sending), '']
   if (all <= 1) return CLUSTER.oneTab
@@ -26,9 +26,9 @@ export function clusterStatusText(
 }
 
 /** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
-export function joinStatusText({ list, clusterView: cluster, goingOn }: View): readonly [string, string] | null {
+export function joinStatusText({ list, clusterView: cluster, recovery }: View): readonly [string, string] | null {
   if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyOutOfReach : CLUSTER.nobodyInSight
-  if (goingOn?.isUnderWay === true) return [RECOVERY.under, '']
+  if (recovery?.isUnderWay === true) return [RECOVERY.under, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null
   const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
   const people = new Set(others.map((person) => person.id)).size
@@ -50,7 +50,7 @@ export function leadershipText(cluster: ClusterView): string {
 function roleAndLeaderText(cluster: ClusterView): string {
   const me = cluster.tabs.find((tab) => tab.me)
   if (me === undefined || me.term === 0) return CLUSTER.notInYet
-  const isCutOff = cluster.mood === 'too-few'
+  const isCutOff = cluster.health === 'too-few'
   const leader = cluster.tabs.find((tab) => tab.id === cluster.leader)
   const isOver = me.role === 'leader' && leader?.me === false
   const mine = sentences(CLUSTER.thisTab(roleOf(me), me.term, isCutOff), isOver ? CLUSTER.termIsOver : '')

@@ -24,9 +24,9 @@ export function pendingText({ storedIn, of }: Stored): string {
 }
 
 /** The status line in an item's menu. `storedAt`: how many tabs store its latest agreed change, if known. */
-export function itemStatusText({ standing }: Item, storedAt: Stored | null): string {
-  if (standing.is === 'pending') return ITEM.pending(standing.storedIn, standing.of)
-  if (standing.is === 'refused') return ITEM.refused
+export function itemStatusText({ status }: Item, storedAt: Stored | null): string {
+  if (status.is === 'pending') return ITEM.pending(status.storedIn, status.of)
+  if (status.is === 'refused') return ITEM.refused
   return storedAt === null ? ITEM.agreed : ITEM.agreedIn(storedAt.storedIn, storedAt.of)
 }
 

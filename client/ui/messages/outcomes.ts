@@ -64,7 +64,7 @@ export function leftAloneText(
     if (!('text' in cause)) return limitText(cause.why)
     const [who, text] = [cause.by === 'me' ? null : authorName(cause.by), isolate(short(cause.text))]
     return cause.why === 'renamed'
-      ? EVENT_TEXTS.says(who, 'renamed', TOASTS.quoted(text))
+      ? EVENT_TEXTS.announcement(who, 'renamed', TOASTS.quoted(text))
       : TOASTS.unchanged(text, who, cause.why, cause.stays)
   }
   return phrases([

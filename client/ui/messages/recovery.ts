@@ -5,7 +5,7 @@ import { listNames, nameOf, sentences, since, when, GENERAL } from './general.ts
 import { TAKING } from './taking.ts'
 import { isolate } from './user-text.ts'
 
-export const RECOVERY = textsOf('goingOn')
+export const RECOVERY = textsOf('recovery')
 const MISSING = textsOf('missing')
 const BACK = textsOf('back')
 const OTHER_COPY = textsOf('otherCopy')
@@ -126,7 +126,7 @@ export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string
  * Describes the version that lost a conflict, and labels the button that restores it. Another user's take has no button, since a user can
  * only take items for themselves.
  */
-export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [words: string, use: string | null] {
+export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [text: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
   const useVersion = isOwn ? RECOVERY.useThat : RECOVERY.useOther
   switch (conflict.is) {

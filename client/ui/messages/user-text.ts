@@ -6,12 +6,12 @@ const [ISOLATE_START, ISOLATE_END] = ['\u2068', '\u2069']
 const MARKS = new RegExp(`[${ISOLATE_START}${ISOLATE_END}]`, 'g')
 
 export interface Piece {
-  readonly words: string
+  readonly text: string
   readonly isTheirs: boolean
 }
 
-export function isolate(words: string): string {
-  return `${ISOLATE_START}${withoutIsolates(words)}${ISOLATE_END}`
+export function isolate(text: string): string {
+  return `${ISOLATE_START}${withoutIsolates(text)}${ISOLATE_END}`
 }
 
 /** Removes the isolates, for screen reader announcements. */
@@ -20,6 +20,6 @@ export function withoutIsolates(sentence: string): string {
 }
 
 export function piecesOf(sentence: string): readonly Piece[] {
-  const pieces = sentence.split(MARKS).map((words, nth) => ({ words, isTheirs: nth % 2 === 1 }))
-  return pieces.filter(({ words }) => words !== '')
+  const pieces = sentence.split(MARKS).map((text, nth) => ({ text, isTheirs: nth % 2 === 1 }))
+  return pieces.filter(({ text }) => text !== '')
 }

@@ -7,7 +7,7 @@
   import type { Millis, ItemStatus } from '../../view.ts'
   import { pendingText } from '../messages/items.ts'
 
-  let { standing, id }: { standing: ItemStatus; id: string } = $props()
+  let { status, id }: { status: ItemStatus; id: string } = $props()
 
   const QUIET_MS = 150
   const LATE_MS = 2_000
@@ -16,17 +16,17 @@
   const RING_PATH = 'M16 2.2h5.3a8.5 8.5 0 0 1 8.5 8.5v10.6a8.5 8.5 0 0 1-8.5 8.5H10.7a8.5 8.5 0 0 1-8.5-8.5V10.7a8.5 8.5 0 0 1 8.5-8.5z'
   const GAP = 4
 
-  const showsRing = deadlinePassed(() => (standing.is === 'pending' ? standing.since + QUIET_MS : null))
+  const showsRing = deadlinePassed(() => (status.is === 'pending' ? status.since + QUIET_MS : null))
   let since: Millis | null = null
   let isClosed = $state(false)
   $effect(() => {
-    if (standing.is === 'pending') {
-      since = standing.since
+    if (status.is === 'pending') {
+      since = status.since
       return
     }
     const waited = since === null ? 0 : Date.now() - since
     since = null
-    if (standing.is !== 'agreed' || waited < LATE_MS) return
+    if (status.is !== 'agreed' || waited < LATE_MS) return
     isClosed = true
     const timer = setTimeout(() => (isClosed = false), CLOSED_MS)
     return () => {
@@ -36,32 +36,32 @@
   })
 
   let arcs = $derived.by(() => {
-    if (standing.is !== 'pending') return []
-    const voters = Math.max(1, standing.of)
+    if (status.is !== 'pending') return []
+    const voters = Math.max(1, status.of)
     const slot = 100 / voters
     const gap = voters === 1 ? 0 : GAP
     return Array.from({ length: voters }, (_, i) => ({
-      have: i < standing.storedIn,
+      have: i < status.storedIn,
       dashes: `0 ${i * slot + gap / 2} ${slot - gap} 100`,
     }))
   })
 </script>
 
-{#if standing.is === 'pending' && showsRing.on}
-  <span class="standing" {id} role="img" aria-label={pendingText(standing)}>
+{#if status.is === 'pending' && showsRing.on}
+  <span class="commit-progress" {id} role="img" aria-label={pendingText(status)}>
     <svg viewBox="0 0 32 32" aria-hidden="true">
       {#each arcs as arc, i (i)}
         <path class={arc.have ? 'have' : 'need'} d={RING_PATH} pathLength="100" stroke-dasharray={arc.dashes} />
       {/each}
     </svg>
-    <span class="plain" aria-hidden="true">{standing.storedIn}/{standing.of}</span>
+    <span class="plain" aria-hidden="true">{status.storedIn}/{status.of}</span>
   </span>
 {:else if isClosed}
-  <span class="standing"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span>
+  <span class="commit-progress"><svg class="closed" viewBox="0 0 32 32" aria-hidden="true"><path d={RING_PATH} /></svg></span>
 {/if}
 
 <style>
-  .standing {
+  .commit-progress {
     position: absolute;
     inset: calc(50% - 1.125rem) auto auto calc(50% - 1.125rem);
     width: 2.25rem;
@@ -88,7 +88,7 @@
   }
   @media (max-width: 40rem) {
     /* The checkbox sits at one side of a wider touch target. */
-    .standing {
+    .commit-progress {
       inset-inline-start: 10px;
       width: 40px;
       height: 40px;
@@ -105,7 +105,7 @@
     }
   }
   @media print {
-    .standing {
+    .commit-progress {
       display: none;
     }
   }

@@ -213,7 +213,7 @@
     onpaste={(event) => handlePaste(event, (items) => controls.pasteItems(items))}
     {onblur}
     {@attach attachInput}
-    {@attach refuseHugeText((words) => controls.showToast(words))}
+    {@attach refuseHugeText((text) => controls.showToast(text))}
     {@attach watchComposition}
     {@attach keepCaret}
     {@attach takeFocus}

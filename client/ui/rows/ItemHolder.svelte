@@ -41,7 +41,7 @@
   {/if}
 {/if}
 <span class={quiet ? 'hide' : 'say'} class:mine={holder.me && !holder.asked} id="held-{item.id}"
-  ><span><UserText words={holderText(holder)} /></span></span
+  ><span><UserText text={holderText(holder)} /></span></span
 >
 
 <style>

@@ -6,21 +6,21 @@
   import { GENERAL } from '../messages/general.ts'
   import { refusalText } from '../messages/items.ts'
 
-  let { item, standing, controls }: { item: Item; standing: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
+  let { item, status, controls }: { item: Item; status: Extract<ItemStatus, { is: 'refused' }>; controls: Controls } = $props()
 
   let remedy = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
-    if (standing.why === 'too-long') return { label: GENERAL.edit, act: () => controls.edit(item.id) }
-    if (standing.why === 'full') return null
-    return { label: standing.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.again(item.id) }
+    if (status.why === 'too-long') return { label: GENERAL.edit, act: () => controls.edit(item.id) }
+    if (status.why === 'full') return null
+    return { label: status.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.again(item.id) }
   })
 </script>
 
 <div class="refused" id="mark-{item.id}">
-  <span><UserText words={refusalText(standing.why, standing.by, item.text)} /></span>
+  <span><UserText text={refusalText(status.why, status.by, item.text)} /></span>
   {#if remedy !== null}
     <button type="button" class="button line small" tabindex="-1" onclick={remedy.act}>{remedy.label}</button>
   {/if}
-  {#if standing.why !== 'too-long'}
+  {#if status.why !== 'too-long'}
     <button type="button" class="button small" tabindex="-1" onclick={() => controls.dismiss(item.id)}>{GENERAL.fine}</button>
   {/if}
 </div>

@@ -47,17 +47,17 @@
   let typists = $derived(controls.typists.at(item.id))
   /** The element ids for `aria-describedby`. */
   let description = $derived.by(() => {
-    const standing = item.standing.is !== 'agreed' ? `mark-${item.id}` : changed === undefined ? null : `changed-${item.id}`
+    const status = item.status.is !== 'agreed' ? `mark-${item.id}` : changed === undefined ? null : `changed-${item.id}`
     const held = item.holder === undefined ? null : `held-${item.id}`
     const repeated = own.isRepeated ? `repeated-${item.id}` : null
-    return [typists === undefined ? null : `typing-${item.id}`, held, repeated, standing].filter((id) => id !== null).join(' ') || null
+    return [typists === undefined ? null : `typing-${item.id}`, held, repeated, status].filter((id) => id !== null).join(' ') || null
   })
 
   // A list may have thousands of rows, nearly all idle. Until a row becomes active, it is plain markup without timers or child components.
   let isActive = $state(false)
   $effect.pre(() => {
     const isMarked = conflicts !== undefined || changed !== undefined || item.other !== undefined || item.holder?.wasFirst === true
-    if (isMarked || own.isRepeated || item.standing.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
+    if (isMarked || own.isRepeated || item.status.is !== 'agreed' || typists !== undefined || own.editing !== null) isActive = true
   })
   let links = $derived(HAS_LINK.test(item.text) ? withLinks(item.text) : null)
   /** Getters instead of calls in the markup, which would add two signals to each of thousands of rows. */
@@ -85,12 +85,12 @@
   aria-setsize={setSize}
   aria-posinset={position}
   data-item={item.id}
-  data-standing={item.standing.is}
+  data-status={item.status.is}
 >
   <button type="button" class="grip" tabindex="-1" translate="no" aria-label={labels.move}></button>
   {#if item.heading}
     <span class="check">
-      {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
+      {#if isActive}<CommitProgress id="mark-{item.id}" status={item.status} />{/if}
       <FoldButton heading={item} {controls} isCurrent={own.isCurrent} {description} />
     </span>
   {:else}
@@ -106,7 +106,7 @@
         onchange={(event) => controls.check(item.id, event.currentTarget.checked)}
       />
       <i></i>
-      {#if isActive}<CommitProgress id="mark-{item.id}" standing={item.standing} />{/if}
+      {#if isActive}<CommitProgress id="mark-{item.id}" status={item.status} />{/if}
     </label>
   {/if}
   <div class="text" role={item.heading ? 'heading' : null} aria-level={item.heading ? 2 : null}>
@@ -143,9 +143,9 @@
     {#if changed !== undefined}
       <ChangeMarker
         item={item.id}
-        news={changed}
+        activity={changed}
         {controls}
-        quiet={item.standing.is !== 'agreed' || editing !== null || typists !== undefined || item.holder !== undefined}
+        quiet={item.status.is !== 'agreed' || editing !== null || typists !== undefined || item.holder !== undefined}
       />
     {/if}
     {#if typists !== undefined}
@@ -154,15 +154,15 @@
     {#if editing !== null}
       {#if editing.text.length > TEXT_MAX}<span class="why">{tooLong(editing.text)}</span>{/if}
     {:else}
-      {#if item.standing.is === 'refused'}
-        <RefusedEdit {item} standing={item.standing} {controls} />
-      {:else if item.standing.is === 'pending' && typists === undefined && item.holder === undefined}
-        <PendingLabel since={item.standing.since} away={controls.offline.away} />
+      {#if item.status.is === 'refused'}
+        <RefusedEdit {item} status={item.status} {controls} />
+      {:else if item.status.is === 'pending' && typists === undefined && item.holder === undefined}
+        <PendingLabel since={item.status.since} away={controls.offline.away} />
       {/if}
       {#if !locked}
         {#if item.other !== undefined}
           <ConflictActions
-            words={editConflictText(item.other)}
+            text={editConflictText(item.other)}
             use={ITEM.useMine}
             keep={RECOVERY.keepThis}
             onuse={() => controls.action({ do: 'use-other', id: item.id })}
@@ -171,7 +171,7 @@
         {/if}
         {#if item.holder?.wasFirst === true}
           <ConflictActions
-            words={takenFirstText(item.holder, item.text)}
+            text={takenFirstText(item.holder, item.text)}
             onkeep={() => controls.action({ do: 'seen-first', id: item.id })}
           />
         {/if}
@@ -187,7 +187,7 @@
       tabindex="-1"
       translate="no"
       aria-label={TAKING.takeOf(item.text)}
-      data-words={TAKING.take}
+      data-label={TAKING.take}
       onclick={() => controls.take(item.id)}
     ></button>
   {/if}
@@ -442,7 +442,7 @@
       display: flex;
     }
     .take::after {
-      content: attr(data-words);
+      content: attr(data-label);
       position: absolute;
       inset-inline-start: calc(100% + 0.25rem);
       color: var(--ink-3);

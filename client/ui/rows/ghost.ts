@@ -23,7 +23,7 @@ export class Ghost {
 
   /** Creates the ghost of an item that was deleted before the page reloaded. */
   restore({ id, revision, from }: { readonly id: ItemId; readonly revision: number; readonly from: string }): void {
-    this.item = { id, revision, text: from, done: false, standing: deleted(null) }
+    this.item = { id, revision, text: from, done: false, status: deleted(null) }
   }
 
   /** Returns `items`, with the edited item reinserted at its old position if it was deleted. */
@@ -36,7 +36,7 @@ export class Ghost {
     }
     const was = this.item ?? shown.find((item) => item.id === id)
     if (was === undefined) return items
-    this.item = { ...was, standing: deleted(deletedBy(id)) }
+    this.item = { ...was, status: deleted(deletedBy(id)) }
     const before = predecessor(shown, id)
     const at = before === null ? 0 : items.findIndex((item) => item.id === before) + 1
     return [...items.slice(0, at), this.item, ...items.slice(at)]

@@ -80,7 +80,7 @@ export function animateChange(before: RowPositions, moves: boolean, keepsAnchor:
     const id = element.dataset['item']
     if (id === undefined || known.has(id)) continue
     if (element.getBoundingClientRect().top > window.innerHeight) break
-    if (element.dataset['standing'] === 'agreed') element.animate({ opacity: [0, 1] }, { duration: FADE_MS, easing: 'ease-out' })
+    if (element.dataset['status'] === 'agreed') element.animate({ opacity: [0, 1] }, { duration: FADE_MS, easing: 'ease-out' })
   }
 }
 

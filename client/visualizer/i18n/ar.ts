@@ -8,7 +8,7 @@ import { membership } from './membership/ar.ts'
 import { questions } from './questions/ar.ts'
 import { snapshot } from './snapshot/ar.ts'
 
-const list = (words: readonly string[]): string => words.join(' و')
+const list = (parts: readonly string[]): string => parts.join(' و')
 
 function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
@@ -16,7 +16,7 @@ function why(who: string, reason: CampaignReason): string {
       return `${who}: في انتظار قائد.`
     case 'never-heard':
       return `${who}: انتهى مؤقت الانتخاب بلا خبر من أي قائد.`
-    case 'told':
+    case 'transfer':
       return `${who}: وصل طلب بتولي القيادة.`
     case 'would-win':
       return `${who}: تبيّن أن أغلبية ستصوّت بالموافقة.`
@@ -50,7 +50,7 @@ const UNTYPED = {
   command: 'تعديل واحد',
 } as const
 
-const says: NarrationTexts = {
+const narration: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `العقدة ${nth}`,
@@ -205,7 +205,7 @@ const ENTRY = {
 const nodes = (n: number): string => (n === 1 ? 'عقدة واحدة' : n === 2 ? 'عقدتان' : `${n} عقد`)
 
 export const ar: VisualizerTexts = {
-  says,
+  narration,
   inspector,
   reasons,
   viewer: {
@@ -216,7 +216,7 @@ export const ar: VisualizerTexts = {
     tools: 'الأدوات',
     shownAs: 'العرض',
     picture: 'مخطط',
-    words: 'نص',
+    text: 'نص',
     now: 'الآن',
     clock: 'الساعة',
     fullSpeed: 'السرعة الحقيقية',
@@ -250,7 +250,7 @@ export const ar: VisualizerTexts = {
     paused: 'متوقف مؤقتًا',
     unknown: 'غير معروف',
   },
-  standing: {
+  status: {
     after: (role, more) => `${role}، ${more}`,
     asks: (term) => `تصويت أولي، الفترة ${term}`,
     term: (term) => `الفترة ${term}`,

@@ -8,8 +8,8 @@ import { membership } from './membership/de.ts'
 import { questions } from './questions/de.ts'
 import { snapshot } from './snapshot/de.ts'
 
-const list = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} und ${words.at(-1)}`
+const list = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} und ${parts.at(-1)}`
 
 function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
@@ -17,7 +17,7 @@ function why(who: string, reason: CampaignReason): string {
       return `${who} wartet auf einen Leader.`
     case 'never-heard':
       return `${who} hat bis zum Ablauf des Wahl-Timers keinen Leader gehört.`
-    case 'told':
+    case 'transfer':
       return `${who} soll als Nächstes führen.`
     case 'would-win':
       return `${who} erfährt, dass eine Mehrheit zustimmen würde.`
@@ -51,7 +51,7 @@ const UNTYPED = {
   command: 'eine Änderung',
 } as const
 
-const says: NarrationTexts = {
+const narration: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Knoten ${nth}`,
@@ -222,7 +222,7 @@ const ENTRY = {
 const nodes = (n: number): string => (n === 1 ? 'Ein Knoten' : `${n} Knoten`)
 
 export const de: VisualizerTexts = {
-  says,
+  narration,
   inspector,
   reasons,
   viewer: {
@@ -233,7 +233,7 @@ export const de: VisualizerTexts = {
     tools: 'Tools',
     shownAs: 'Darstellung',
     picture: 'Grafik',
-    words: 'Text',
+    text: 'Text',
     now: 'Jetzt',
     clock: 'Uhr',
     fullSpeed: 'volles Tempo',
@@ -267,7 +267,7 @@ export const de: VisualizerTexts = {
     paused: 'Pause',
     unknown: 'Unbekannt',
   },
-  standing: {
+  status: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `Pre-Vote, Term ${term}`,
     term: (term) => `Term ${term}`,

@@ -14,7 +14,7 @@ const nodes = (n: number): string => `${NUMBERS[n] ?? n} ${n === 1 ? 'node' : 'n
 
 export const en = {
   /** Narration of recordings and scenarios. */
-  says: ENGLISH,
+  narration: ENGLISH,
 
   inspector,
   reasons,
@@ -27,7 +27,7 @@ export const en = {
     tools: 'Tools',
     shownAs: 'View',
     picture: 'Diagram',
-    words: 'Text',
+    text: 'Text',
     now: 'Now',
     clock: 'Clock',
     fullSpeed: 'full speed',
@@ -65,7 +65,7 @@ export const en = {
     unknown: 'Unknown',
   },
   /** Node status details, shown after the role. */
-  standing: {
+  status: {
     after: (role: string, more: string) => `${role}, ${more}`,
     asks: (term: number) => `term ${term} pre-vote`,
     term: (term: number) => `term ${term}`,

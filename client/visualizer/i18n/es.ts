@@ -8,8 +8,8 @@ import { membership } from './membership/es.ts'
 import { questions } from './questions/es.ts'
 import { snapshot } from './snapshot/es.ts'
 
-const list = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} y ${words.at(-1)}`
+const list = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} y ${parts.at(-1)}`
 
 function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
@@ -17,7 +17,7 @@ function why(who: string, reason: CampaignReason): string {
       return `${who} espera a un líder.`
     case 'never-heard':
       return `${who} no ha oído a ningún líder antes de que venciera su temporizador.`
-    case 'told':
+    case 'transfer':
       return `${who} recibe el encargo de liderar.`
     case 'would-win':
       return `${who} sabe que una mayoría le votaría.`
@@ -51,7 +51,7 @@ const UNTYPED = {
   command: 'un cambio',
 } as const
 
-const says: NarrationTexts = {
+const narration: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Nodo ${nth}`,
@@ -224,7 +224,7 @@ const ENTRY = {
 const nodes = (n: number): string => (n === 1 ? 'Un nodo' : `${n} nodos`)
 
 export const es: VisualizerTexts = {
-  says,
+  narration,
   inspector,
   reasons,
   viewer: {
@@ -235,7 +235,7 @@ export const es: VisualizerTexts = {
     tools: 'Útiles',
     shownAs: 'Mostrar como',
     picture: 'Diagrama',
-    words: 'Texto',
+    text: 'Texto',
     now: 'Ahora',
     clock: 'Reloj',
     fullSpeed: 'velocidad real',
@@ -270,7 +270,7 @@ export const es: VisualizerTexts = {
     paused: 'En pausa',
     unknown: 'Desconocido',
   },
-  standing: {
+  status: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `prevoto, mandato ${term}`,
     term: (term) => `mandato ${term}`,

@@ -8,8 +8,8 @@ import { membership } from './membership/fr.ts'
 import { questions } from './questions/fr.ts'
 import { snapshot } from './snapshot/fr.ts'
 
-const list = (words: readonly string[]): string =>
-  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} et ${words.at(-1)}`
+const list = (parts: readonly string[]): string =>
+  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} et ${parts.at(-1)}`
 /** "de Ben", "d’Ana" */
 const of = (name: string): string => (/^\W*[aeiouyàâäéèêëîïôöùûü]/i.test(name) ? `d’${name}` : `de ${name}`)
 
@@ -19,7 +19,7 @@ function why(who: string, reason: CampaignReason): string {
       return `${who} attend un leader.`
     case 'never-heard':
       return `${who} n’a entendu aucun leader avant la fin de son délai d’élection.`
-    case 'told':
+    case 'transfer':
       return `${who} doit devenir leader.`
     case 'would-win':
       return `${who} apprend qu’une majorité lui donnerait ses votes.`
@@ -53,7 +53,7 @@ const UNTYPED = {
   command: 'une modification',
 } as const
 
-const says: NarrationTexts = {
+const narration: NarrationTexts = {
   space: ' ',
   list,
   node: (nth) => `Nœud ${nth}`,
@@ -225,7 +225,7 @@ const ENTRY = {
 const nodes = (n: number): string => (n === 1 ? 'Un nœud' : `${n} nœuds`)
 
 export const fr: VisualizerTexts = {
-  says,
+  narration,
   inspector,
   reasons,
   viewer: {
@@ -236,7 +236,7 @@ export const fr: VisualizerTexts = {
     tools: 'Outils',
     shownAs: 'Affichage',
     picture: 'Schéma',
-    words: 'Texte',
+    text: 'Texte',
     now: 'Maintenant',
     clock: 'Horloge',
     fullSpeed: 'vitesse réelle',
@@ -271,7 +271,7 @@ export const fr: VisualizerTexts = {
     paused: 'En pause',
     unknown: 'Inconnu',
   },
-  standing: {
+  status: {
     after: (role, more) => `${role}, ${more}`,
     asks: (term) => `prévote, mandat ${term}`,
     term: (term) => `mandat ${term}`,

@@ -8,7 +8,7 @@ import { membership } from './membership/ja.ts'
 import { questions } from './questions/ja.ts'
 import { snapshot } from './snapshot/ja.ts'
 
-const list = (words: readonly string[]): string => words.join('、')
+const list = (parts: readonly string[]): string => parts.join('、')
 
 function why(who: string, reason: CampaignReason): string {
   switch (reason.is) {
@@ -16,7 +16,7 @@ function why(who: string, reason: CampaignReason): string {
       return `${who}はリーダーを待っています。`
     case 'never-heard':
       return `${who}は、選挙タイマーが切れるまでリーダーからの通信を受けませんでした。`
-    case 'told':
+    case 'transfer':
       return `${who}は、次のリーダーになるよう伝えられました。`
     case 'would-win':
       return `${who}は、過半数が投票してくれるとわかりました。`
@@ -50,7 +50,7 @@ const UNTYPED = {
   command: '変更1件',
 } as const
 
-const says: NarrationTexts = {
+const narration: NarrationTexts = {
   space: '',
   list,
   node: (nth) => `ノード${nth}`,
@@ -212,7 +212,7 @@ const ENTRY = {
 } as const
 
 export const ja: VisualizerTexts = {
-  says,
+  narration,
   inspector,
   reasons,
   viewer: {
@@ -223,7 +223,7 @@ export const ja: VisualizerTexts = {
     tools: 'ツール',
     shownAs: '表示',
     picture: '図',
-    words: 'テキスト',
+    text: 'テキスト',
     now: '現在',
     clock: '時計',
     fullSpeed: '実際の速さ',
@@ -258,7 +258,7 @@ export const ja: VisualizerTexts = {
     paused: '一時停止',
     unknown: '不明',
   },
-  standing: {
+  status: {
     after: (role, more) => `${role}、${more}`,
     asks: (term) => `任期${term}の事前投票`,
     term: (term) => `任期${term}`,

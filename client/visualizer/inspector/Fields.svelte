@@ -16,10 +16,10 @@
     <div class:full-row={typeof value !== 'string'}>
       <dt><code translate="no">{name}</code></dt>
       {#if typeof value === 'string'}
-        <dd><bdi><UserText words={value} /></bdi></dd>
+        <dd><bdi><UserText text={value} /></bdi></dd>
       {:else}
         {#each value as { text, term }, nth (nth)}
-          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}><UserText words={text} /></dd>
+          <dd class="item" style:background={term === undefined ? null : `var(--term-${term % 6})`}><UserText {text} /></dd>
         {/each}
       {/if}
     </div>

@@ -68,11 +68,11 @@
   <header>
     <h2 tabindex="-1" aria-describedby={sentence === '' ? undefined : id} bind:this={heading}>
       {#if nodeId !== null}
-        <b><UserText words={nameOf(nodeId)} /></b>
+        <b><UserText text={nameOf(nodeId)} /></b>
         {#if node !== null}<span>{roleName(node)}</span>{/if}
       {:else if message !== null && delivery !== null}
         <b translate="no">{message.flight.type}</b>
-        <span><UserText words={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[delivery]}</span>
+        <span><UserText text={INSPECTOR.route(nameOf(message.flight.from), nameOf(message.flight.to))} /> · {INSPECTOR[delivery]}</span>
       {:else}
         <b>{INSPECTOR.messages}</b>
       {/if}
@@ -88,7 +88,7 @@
   {:else if message !== null}
     {#if delivery !== 'notSent'}
       <Fields fields={message.fields} />
-      <p {id}><UserText words={sentence} /></p>
+      <p {id}><UserText text={sentence} /></p>
     {/if}
     <button type="button" class="all" onclick={() => onselect({ list: true })}>{INSPECTOR.allMessages}</button>
   {:else}

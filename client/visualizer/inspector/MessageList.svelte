@@ -23,7 +23,7 @@
       <li>
         <button type="button" onclick={() => onselect(flight)}>
           <code translate="no">{flight.type}</code>
-          <span><UserText words={INSPECTOR.route(nameOf(flight.from), nameOf(flight.to))} /></span>
+          <span><UserText text={INSPECTOR.route(nameOf(flight.from), nameOf(flight.to))} /></span>
         </button>
       </li>
     {/each}

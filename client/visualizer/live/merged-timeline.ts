@@ -42,7 +42,7 @@ const NAME_ORDER = new Intl.Collator('en', { numeric: true })
 /** An event, and the tab whose clock timed it. `tab` is null for the local clock. */
 interface ReportedEvent {
   readonly tab: TabId | null
-  readonly told: Event
+  readonly reported: Event
 }
 
 interface Reporter {
@@ -98,8 +98,8 @@ export class MergedTimeline {
   }
 
   /** Takes a trace report from a tab. */
-  handleReport(tab: TabId, { of, until, events: told }: SeenEvents, now: Millis): void {
-    const events = mergeLogResets(told)
+  handleReport(tab: TabId, { of, until, events: reported }: SeenEvents, now: Millis): void {
+    const events = mergeLogResets(reported)
     // Until now, this tab's nodes were inferred from its peers' reports.
     if (!this.#reporters.has(tab)) this.#needsRebuild = true
     const reporter = this.#reporters.get(tab) ?? { ahead: -Infinity, until: 0, live: [], isHere: false, nodes: new Set<NodeId>() }
@@ -124,7 +124,7 @@ export class MergedTimeline {
     reporter.isHere = true
     this.#dropAssumed(tab)
     for (const event of events) if ('node' in event) reporter.nodes.add(event.node)
-    this.#fresh.push(...events.map((event) => ({ tab, told: event })))
+    this.#fresh.push(...events.map((event) => ({ tab, reported: event })))
   }
 
   /** Advances the timeline as far as the connected tabs have reported. Call it periodically. */
@@ -133,8 +133,8 @@ export class MergedTimeline {
     this.#updateOffsets()
     let until = now
     for (const [tab, reporter] of this.#reporters) {
-      const told = reporter.until - this.#aheadOf(tab)
-      if (reporter.isHere && told > now - REPORT_TIMEOUT_MS) until = Math.min(until, told)
+      const reported = reporter.until - this.#aheadOf(tab)
+      if (reporter.isHere && reported > now - REPORT_TIMEOUT_MS) until = Math.min(until, reported)
     }
     this.#completeTo(Math.max(this.#until, until))
   }
@@ -167,14 +167,14 @@ export class MergedTimeline {
     return this.#ahead.get(tab) ?? 0
   }
 
-  #timed({ tab, told }: ReportedEvent): Event {
-    return tab === null ? told : shifted(told, -this.#aheadOf(tab))
+  #timed({ tab, reported }: ReportedEvent): Event {
+    return tab === null ? reported : shifted(reported, -this.#aheadOf(tab))
   }
 
   /** Records user actions. The timeline counts as complete up to `at`. */
   do(actions: readonly UserAction[], at: Millis): void {
     this.#updateOffsets()
-    this.#fresh.push(...actions.map((action): ReportedEvent => ({ tab: null, told: { is: 'deed', at, deed: action } })))
+    this.#fresh.push(...actions.map((action): ReportedEvent => ({ tab: null, reported: { is: 'deed', at, deed: action } })))
     this.#completeTo(at)
   }
 
@@ -198,7 +198,7 @@ export class MergedTimeline {
     const recent = [...this.#live.slice(-RECENT_EVENTS), ...this.#fresh].map((heard) => this.#timed(heard))
     const heard = [...reporter.nodes].map((node): ReportedEvent => ({
       tab: null,
-      told: lostIn(recent, node, since, missedAt + IN_FLIGHT_MS),
+      reported: lostIn(recent, node, since, missedAt + IN_FLIGHT_MS),
     }))
     this.#fresh.push(...heard)
     if (!isFinal) this.#provisional.set(tab, heard)
@@ -217,17 +217,17 @@ export class MergedTimeline {
   #completeTo(until: Millis): void {
     this.#until = until
     const fresh = this.#fresh.map((heard) => ({ heard, event: this.#timed(heard) }))
-    const told = fresh.filter(({ event }) => event.at <= until).toSorted((a, b) => a.event.at - b.event.at)
+    const reported = fresh.filter(({ event }) => event.at <= until).toSorted((a, b) => a.event.at - b.event.at)
     this.#fresh = fresh.filter(({ event }) => event.at > until).map(({ heard }) => heard)
     const { ends } = this.#timeline
     // A timeline is append-only, so an earlier event requires a rebuild.
-    if (told.some(({ event }) => event.at < ends - SKEW_MS)) this.#needsRebuild = true
-    this.#live = [...this.#live, ...told.map(({ heard }) => heard)]
+    if (reported.some(({ event }) => event.at < ends - SKEW_MS)) this.#needsRebuild = true
+    this.#live = [...this.#live, ...reported.map(({ heard }) => heard)]
     if (this.#live.length > EVENTS_MAX) {
       this.#thinOut(until)
       this.#needsRebuild = true
     }
-    const events = told.map(({ event }) => event)
+    const events = reported.map(({ event }) => event)
     if (this.#needsRebuild || events.some((event) => 'node' in event && !this.#participants.has(event.node)) || this.#isRenamed)
       this.#rebuild()
     else this.#append(inCausalOrder(events).map((event) => (event.at < ends ? { ...event, at: ends } : event)))
@@ -246,9 +246,9 @@ export class MergedTimeline {
   /** Rebuilds the timeline after a new node or an earlier event became known. */
   #rebuild(): void {
     this.#needsRebuild = false
-    const told = this.#pasts.map(({ tab, events }) => ({ tab, events, ahead: this.#aheadOf(tab) }))
+    const reported = this.#pasts.map(({ tab, events }) => ({ tab, events, ahead: this.#aheadOf(tab) }))
     const live = this.#live.map((heard) => this.#timed(heard)).toSorted((a, b) => a.at - b.at)
-    const past = electionsOf(told, live, this.#present, this.#isUnknown)
+    const past = electionsOf(reported, live, this.#present, this.#isUnknown)
     const known = new Set(past.map((event) => ('node' in event ? event.node : null)))
     // A node that has been gone since an earlier election must not reappear as an inferred silent node.
     const { there } = this.#present
@@ -271,8 +271,8 @@ export class MergedTimeline {
     for (const event of events) {
       const isFullView = event.is === 'turn' && isFullNodeView(event.now)
       const known = isFullView ? this.#timeline.frameAt(event.at).nodes.find(({ id }) => id === event.node) : undefined
-      const news = unlessRedundant(event, known)
-      if (news !== null) this.#timeline.add([news])
+      const newEvent = unlessRedundant(event, known)
+      if (newEvent !== null) this.#timeline.add([newEvent])
     }
   }
 }

@@ -41,8 +41,8 @@ export class LiveSource implements Source {
 
   readonly #read = $derived.by(() => this.#story.until(this.#until))
 
-  get told(): readonly Sentence[] {
-    return this.#read.told
+  get sentences(): readonly Sentence[] {
+    return this.#read.sentences
   }
 
   /** A quiet period is one stop, however many heartbeats it has, so that Back reaches the event before it. */

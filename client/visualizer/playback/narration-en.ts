@@ -11,7 +11,7 @@ import { snapshot } from '../i18n/snapshot/en.ts'
 
 /** Why a node asks for votes. */
 export type CampaignReason =
-  | { readonly is: 'no-leader' | 'never-heard' | 'told' | 'would-win' }
+  | { readonly is: 'no-leader' | 'never-heard' | 'transfer' | 'would-win' }
   | { readonly is: 'did-not-win'; readonly term: number; readonly ms: number }
   | { readonly is: 'silence'; readonly ms: number }
   /** The node was notified that the leader with this name is gone. */
@@ -26,7 +26,7 @@ export type VoteRefusalReason =
 const WHY = {
   'no-leader': 'waits for a leader',
   'never-heard': 'timed out waiting for a leader',
-  told: 'is asked to take over as leader',
+  transfer: 'is asked to take over as leader',
   'would-win': 'learns that a majority would vote for it',
 } as const
 
@@ -50,8 +50,8 @@ function whyNot(reason: VoteRefusalReason): string {
 }
 
 /** Joins names as in "Ana, Ben and Chi". */
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
+function listed(parts: readonly string[]): string {
+  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
 }
 
 const UNTYPED: { readonly [kind in Cell['kind']]: string } = {

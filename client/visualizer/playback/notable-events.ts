@@ -157,7 +157,7 @@ export class NotableEvents {
     if (!isAsking || (was.role === is.role && was.term === is.term)) return null
     if (was.role === 'candidate') return { is: 'did-not-win', term: was.term, ms: waited }
     if (is.role === 'pre-candidate') return silence
-    if (turn.heard.some(({ type }) => type === 'TimeoutNow' || type === 'Farewell')) return { is: 'told' }
+    if (turn.heard.some(({ type }) => type === 'TimeoutNow' || type === 'Farewell')) return { is: 'transfer' }
     return was.role === 'pre-candidate' ? { is: 'would-win' } : silence
   }
 
@@ -339,8 +339,8 @@ function editTexts(cells: readonly Cell[]): readonly string[] {
 }
 
 /** Quotes edits for a sentence. Null if there are none. The texts may be empty, because recordings can be saved without them. */
-function quoted(texts: readonly string[], says: NarrationTexts): string | null {
-  return texts[0] === undefined ? null : says.edit(texts[0], texts.length)
+function quoted(labels: readonly string[], texts: NarrationTexts): string | null {
+  return labels[0] === undefined ? null : texts.edit(labels[0], labels.length)
 }
 
 /** The texts of the user edits that this step removed from the log or overwrote. */

@@ -99,14 +99,14 @@ const SCRIPT: Script = {
 
 type Names = Readonly<Record<keyof Roles | 'item', string>>
 
-function namesIn({ began, name, says }: ScenarioContext): Names {
+function namesIn({ began, name, texts }: ScenarioContext): Names {
   const { old, follower, voters, rival } = rolesIn(began)
-  return { old: name(old), follower: name(follower), voters: says.list(voters.map(name)), rival: name(rival), item: ITEM }
+  return { old: name(old), follower: name(follower), voters: texts.list(voters.map(name)), rival: name(rival), item: ITEM }
 }
 
 /** A step's text, from the display names and this scenario's dictionary. */
 function named(say: (names: Names, texts: NarrationTexts['figure8']) => string): ScenarioStep['text'] {
-  return (context) => say(namesIn(context), context.says.figure8)
+  return (context) => say(namesIn(context), context.texts.figure8)
 }
 
 /** The RequestVote that the rival has just sent to the first voter. */
@@ -134,7 +134,7 @@ const STEPS: readonly ScenarioStep[] = [
     text: named(({ voters, item }, texts) => texts.majority(voters, item)),
     inspect: ({ began }) => ({ node: rolesIn(began).old }),
     question: (context) => {
-      const { question, refuse, grant } = context.says.figure8
+      const { question, refuse, grant } = context.texts.figure8
       const { voters, rival, item } = namesIn(context)
       return { text: question(voters, rival, item), answers: [refuse, grant], right: 1 }
     },
@@ -165,7 +165,7 @@ export const FIGURE_8: Scenario = {
     {
       text: (context) => {
         const { old, rival, item } = namesIn(context)
-        return hasUserActed(context) ? context.says.figure8.interrupted : context.says.figure8.safe(old, rival, item)
+        return hasUserActed(context) ? context.texts.figure8.interrupted : context.texts.figure8.safe(old, rival, item)
       },
       inspect: (context) => (hasUserActed(context) ? null : { node: rolesIn(context.began).rival }),
     },

@@ -53,40 +53,40 @@ export const LOG_REPAIR: Scenario = {
   script: { seed: 1, prelude: PRELUDE, cues: [] },
   steps: [
     {
-      text: (context) => context.says.logRepair.conflict(followerName(context)),
+      text: (context) => context.texts.logRepair.conflict(followerName(context)),
       until: () => true,
     },
     {
-      text: (context) => context.says.logRepair.guess(leaderName(context), followerName(context)),
+      text: (context) => context.texts.logRepair.guess(leaderName(context), followerName(context)),
       inspect: inspectLeader,
       until: (context) => requests(context).length > 0 || isDeposed(context),
     },
     {
       // A message is not known to arrive when it is sent, so the question is about one that the partition drops.
       text: (context) => {
-        const { logRepair, space } = context.says
+        const { logRepair, space } = context.texts
         return isCutOff(context) ? logRepair.check + space + logRepair.mend : logRepair.check
       },
-      offers: (context) => (isCutOff(context) ? [{ label: context.says.offers.mend, actions: [{ do: 'mend' }] }] : []),
+      offers: (context) => (isCutOff(context) ? [{ label: context.texts.offers.mend, actions: [{ do: 'mend' }] }] : []),
       question: (context) => {
-        const { question, accepts, deletes, rejects } = context.says.logRepair
+        const { question, accepts, deletes, rejects } = context.texts.logRepair
         return { text: question(followerName(context)), answers: [accepts, deletes, rejects], right: 2 }
       },
       inspect: (context) => inspectMessage(requests(context).at(-1)),
       until: (context) => hasRejected(context) || isDeposed(context),
     },
     {
-      text: (context) => context.says.logRepair.rejected(followerName(context)),
+      text: (context) => context.texts.logRepair.rejected(followerName(context)),
       inspect: (context) => inspectMessage(lastReceived(context)),
       until: (context) => progressOf(context)?.nextIndex === CONFLICT_INDEX || isDeposed(context),
     },
     {
-      text: (context) => context.says.logRepair.stepsBack(leaderName(context), followerName(context)),
+      text: (context) => context.texts.logRepair.stepsBack(leaderName(context), followerName(context)),
       inspect: inspectLeader,
       until: (context) => isOverwritten(context) || isDeposed(context),
     },
     {
-      text: (context) => context.says.logRepair.overwritten(leaderName(context), followerName(context)),
+      text: (context) => context.texts.logRepair.overwritten(leaderName(context), followerName(context)),
       inspect: (context) => inspectMessage(lastReceived(context)),
       until: (context) => isRepaired(context) || isDeposed(context),
     },
@@ -180,7 +180,7 @@ function inspectLeader(context: ScenarioContext): Inspected | null {
 }
 
 function lastText(context: ScenarioContext): string {
-  const { logRepair, space } = context.says
+  const { logRepair, space } = context.texts
   const [leader, who] = [oldLeader(context), followerName(context)]
   if (leader === null || !isRepaired(context)) return logRepair.interrupted(leaderName(context))
   const matches = logRepair.matches(who, progressOf(context)!.matchIndex)

@@ -15,22 +15,22 @@ export const MEMBERSHIP: Scenario = {
   setup: { hasNewcomer: true },
   steps: [
     {
-      text: ({ now, name, says }) => says.membership.open(...quorumIn(now), name(NEWCOMER)),
-      offers: ({ name, says }) => [{ label: says.membership.openButton(name(NEWCOMER)), actions: [{ do: 'open', node: NEWCOMER }] }],
+      text: ({ now, name, texts }) => texts.membership.open(...quorumIn(now), name(NEWCOMER)),
+      offers: ({ name, texts }) => [{ label: texts.membership.openButton(name(NEWCOMER)), actions: [{ do: 'open', node: NEWCOMER }] }],
       until: ({ now }) => nodeIn(now, NEWCOMER) !== null,
     },
     {
-      text: ({ name, says }) => says.membership.notMember(name(NEWCOMER)),
+      text: ({ name, texts }) => texts.membership.notMember(name(NEWCOMER)),
       until: ({ now }) => leaderIn(now)?.progress?.some(({ node }) => node === NEWCOMER) === true,
     },
     {
-      text: ({ now, name, says }) => says.membership.learner(name(NEWCOMER), ...quorumIn(now)),
+      text: ({ now, name, texts }) => texts.membership.learner(name(NEWCOMER), ...quorumIn(now)),
       inspect: inspectLeader,
       until: ({ now }) => hasVote(now) || isCaughtUp(now),
     },
     {
-      text: ({ name, says }) => says.membership.caughtUp(name(NEWCOMER)),
-      question: ({ says: { membership } }) => ({
+      text: ({ name, texts }) => texts.membership.caughtUp(name(NEWCOMER)),
+      question: ({ texts: { membership } }) => ({
         text: membership.question,
         answers: [membership.someOf(2, 3), membership.someOf(3, 4), membership.someOf(4, 4)],
         right: 1,
@@ -38,20 +38,22 @@ export const MEMBERSHIP: Scenario = {
       until: ({ now }) => hasVote(now),
     },
     {
-      text: ({ now, says }) => says.membership.appended(...quorumIn(now)),
+      text: ({ now, texts }) => texts.membership.appended(...quorumIn(now)),
       inspect: inspectLeader,
       until: ({ now }) => hasVote(now) && isConfigurationCommitted(now),
     },
     {
-      text: (context) => context.says.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
-      offers: ({ now, name, says }) => {
+      text: (context) => context.texts.membership.leave(context.name(NEWCOMER), displayName(context, leaverIn(context.now))),
+      offers: ({ now, name, texts }) => {
         const leaver = leaverIn(now)
-        return leaver === null ? [] : [{ label: says.membership.leaveButton(name(leaver.id)), actions: [{ do: 'leave', node: leaver.id }] }]
+        return leaver === null
+          ? []
+          : [{ label: texts.membership.leaveButton(name(leaver.id)), actions: [{ do: 'leave', node: leaver.id }] }]
       },
       until: (context) => removedVoters(context).length > 0 && isConfigurationCommitted(context.now),
     },
     {
-      text: (context) => context.says.membership.removed(context.name(removedVoters(context)[0]!), ...quorumIn(context.now)),
+      text: (context) => context.texts.membership.removed(context.name(removedVoters(context)[0]!), ...quorumIn(context.now)),
     },
   ],
 }

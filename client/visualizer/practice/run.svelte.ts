@@ -63,8 +63,8 @@ export class Run {
 
   /** The actions that the current step waits for. Empty if they were done, possibly after the playhead, or if another event comes first. */
   get due(): readonly UserAction[] {
-    const { newest, stops, told } = this.source
-    const hasOnlyHeartbeats = stops.slice(this.playhead.stop + 1).every(({ sentence }) => told[sentence]?.kind === 'heartbeat')
+    const { newest, stops, sentences } = this.source
+    const hasOnlyHeartbeats = stops.slice(this.playhead.stop + 1).every(({ sentence }) => sentences[sentence]?.kind === 'heartbeat')
     return hasOnlyHeartbeats && this.chapter === newest ? (this.offers.find(({ done }) => !done)?.actions ?? []) : []
   }
 

@@ -82,7 +82,7 @@ export class ScenarioProgress {
   }
 
   #context(): ScenarioContext {
-    return { now: this.#frame, began: this.#began, actions: this.#actions, events: this.#events, name: this.#name, says: this.#texts }
+    return { now: this.#frame, began: this.#began, actions: this.#actions, events: this.#events, name: this.#name, texts: this.#texts }
   }
 }
 

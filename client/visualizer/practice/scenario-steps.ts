@@ -17,7 +17,7 @@ export interface ScenarioContext {
   /** The events since the start. Look for messages here: `now.flights` is not kept up to date. */
   readonly events: readonly Event[]
   readonly name: NodeNames
-  readonly says: NarrationTexts
+  readonly texts: NarrationTexts
 }
 
 /** A button that does what the step asks for. The step also advances if its condition is met in another way. */
@@ -117,18 +117,18 @@ export function someEdit({ now, began }: ScenarioContext, has: (edit: Edit) => b
   return editsSince(now, began).some(has)
 }
 
-export function displayName({ name, says }: Pick<ScenarioContext, 'name' | 'says'>, node: DrawnNode | null): string {
-  return node === null ? says.nobody : name(node.id)
+export function displayName({ name, texts }: Pick<ScenarioContext, 'name' | 'texts'>, node: DrawnNode | null): string {
+  return node === null ? texts.nobody : name(node.id)
 }
 
-export function addButton({ says }: ScenarioContext, text: string, node: DrawnNode | null | undefined): StepButton {
-  return { label: says.offers.add(text), actions: node ? [{ do: 'add', node: node.id, text }] : [] }
+export function addButton({ texts }: ScenarioContext, text: string, node: DrawnNode | null | undefined): StepButton {
+  return { label: texts.offers.add(text), actions: node ? [{ do: 'add', node: node.id, text }] : [] }
 }
 
 /** The button that makes the node reachable again: mend, resume or restart. */
-export function restoreButtons({ says, name }: ScenarioContext, node: DrawnNode | null): readonly StepButton[] {
+export function restoreButtons({ texts, name }: ScenarioContext, node: DrawnNode | null): readonly StepButton[] {
   if (node === null) return []
-  if (node.state === 'up') return [{ label: says.offers.mend, actions: [{ do: 'mend' }] }]
+  if (node.state === 'up') return [{ label: texts.offers.mend, actions: [{ do: 'mend' }] }]
   const act = node.state === 'paused' ? 'resume' : 'open'
-  return [{ label: says.offers[act](name(node.id)), actions: [{ do: act, node: node.id }] }]
+  return [{ label: texts.offers[act](name(node.id)), actions: [{ do: act, node: node.id }] }]
 }

@@ -45,16 +45,16 @@ const ELECTION: Scenario = {
   isLucky: (end) => latestTerm(end) === 1,
   steps: [
     {
-      text: ({ says }) => says.election.purpose,
+      text: ({ texts }) => texts.election.purpose,
       until: () => true,
     },
     {
-      text: ({ says }) => says.election.timers,
+      text: ({ texts }) => texts.election.timers,
       until: (context) => campaigning(context).length > 0,
     },
     {
-      text: (context) => context.says.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
-      question: ({ says: { questions } }) => ({
+      text: (context) => context.texts.election.candidate(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
+      question: ({ texts: { questions } }) => ({
         text: questions.election.text,
         answers: [questions.election.refuse, questions.election.grant, questions.election.compete],
         right: 1,
@@ -62,14 +62,14 @@ const ELECTION: Scenario = {
       until: ({ now }) => [...votesIn(now).values()].some((voters) => voters.length > 1),
     },
     {
-      text: ({ says }) => says.election.votes,
+      text: ({ texts }) => texts.election.votes,
       until: ({ now }) => leaderIn(now) !== null,
     },
     {
-      text: (context) => context.says.election.leader(displayName(context, leaderIn(context.now))),
+      text: (context) => context.texts.election.leader(displayName(context, leaderIn(context.now))),
       until: ({ now }) => doAllFollow(now),
     },
-    { text: ({ says }) => says.election.heartbeats },
+    { text: ({ texts }) => texts.election.heartbeats },
   ],
 }
 
@@ -79,7 +79,7 @@ const ONE_EDIT: Scenario = {
   begins: 'with a leader',
   steps: [
     {
-      text: ({ says }) => says.oneEdit.add,
+      text: ({ texts }) => texts.oneEdit.add,
       offers: (context) => [
         addButton(
           context,
@@ -95,28 +95,28 @@ const ONE_EDIT: Scenario = {
       text: (context) => {
         const leader = leaderIn(context.now)
         const sent = editsSince(context.now, context.began).find(({ askedOf }) => askedOf !== leader?.id)
-        return context.says.oneEdit.sends(displayName(context, nodeIn(context.now, sent?.askedOf ?? null)), displayName(context, leader))
+        return context.texts.oneEdit.sends(displayName(context, nodeIn(context.now, sent?.askedOf ?? null)), displayName(context, leader))
       },
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, hasEdit)),
     },
     {
-      text: (context) => context.says.oneEdit.written(displayName(context, leaderIn(context.now))),
+      text: (context) => context.texts.oneEdit.written(displayName(context, leaderIn(context.now))),
       question: (context) => {
-        const { text, one, two, all } = context.says.questions.oneEdit
+        const { text, one, two, all } = context.texts.questions.oneEdit
         return { text: text(displayName(context, leaderIn(context.now))), answers: [one, two, all], right: 1 }
       },
       until: (context) => someEdit(context, (edit) => isAtLeader(context.now, edit, knowsCommitted)),
     },
     {
       text: (context) => {
-        const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.says]
+        const [leader, { oneEdit, log, edit }] = [leaderIn(context.now), context.texts]
         const who = displayName(context, leader)
         const earlier = editsSince(context.now, context.began).find((one) => leader !== null && termOf(leader, one) < leader.term)
         return earlier === undefined ? oneEdit.committed(who) : log.commitsEarlier(who, edit(earlier.text, 1))
       },
       until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state !== 'up' || knowsCommitted(node, edit))),
     },
-    { text: ({ says }) => says.oneEdit.known },
+    { text: ({ texts }) => texts.oneEdit.known },
   ],
 }
 
@@ -127,32 +127,32 @@ const LEADER_GONE: Scenario = {
   isLucky: isSecondElectionClean,
   steps: [
     {
-      text: (context) => context.says.leaderGone.stop(displayName(context, leaderIn(context.began))),
-      offers: ({ began, name, says }) => {
+      text: (context) => context.texts.leaderGone.stop(displayName(context, leaderIn(context.began))),
+      offers: ({ began, name, texts }) => {
         const old = leaderIn(began)
-        return old === null ? [] : [{ label: says.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
+        return old === null ? [] : [{ label: texts.offers.crash(name(old.id)), actions: [{ do: 'crash', node: old.id }] }]
       },
       until: (context) => isOldAway(context) || hasChallenger(context) || hasSuccessor(context),
     },
     {
       text: (context) =>
-        hasLeft(context) ? context.says.leaderGone.farewell(displayName(context, oldLeader(context))) : context.says.leaderGone.silence,
+        hasLeft(context) ? context.texts.leaderGone.farewell(displayName(context, oldLeader(context))) : context.texts.leaderGone.silence,
       until: (context) => hasChallenger(context) || hasSuccessor(context) || isOldBack(context),
     },
     {
-      text: (context) => context.says.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
+      text: (context) => context.texts.leaderGone.asks(displayName(context, candidateIn(context.now)), latestTerm(context.now)),
       until: (context) => hasSuccessor(context) || isOldBack(context),
     },
     {
       text: (context) =>
-        context.says.leaderGone.bringBack(
+        context.texts.leaderGone.bringBack(
           displayName(context, leaderIn(context.now)),
           latestTerm(context.now),
           displayName(context, leaderIn(context.began)),
         ),
       offers: (context) => restoreButtons(context, oldLeader(context)),
       question: (context) => {
-        const { text, leads, campaigns, follows } = context.says.questions.leaderGone
+        const { text, leads, campaigns, follows } = context.texts.questions.leaderGone
         return { text: text(displayName(context, oldLeader(context))), answers: [leads, campaigns, follows], right: 2 }
       },
       until: isOldBack,
@@ -161,8 +161,8 @@ const LEADER_GONE: Scenario = {
       text: (context) => {
         const old = displayName(context, oldLeader(context))
         return doesOldLead(context)
-          ? context.says.leaderGone.leadsStill(old, latestTerm(context.now))
-          : context.says.leaderGone.follows(old)
+          ? context.texts.leaderGone.leadsStill(old, latestTerm(context.now))
+          : context.texts.leaderGone.follows(old)
       },
     },
   ],
@@ -184,17 +184,17 @@ const SPLIT_VOTE: Scenario = {
   },
   steps: [
     {
-      text: ({ says }) => says.splitVote.together,
+      text: ({ texts }) => texts.splitVote.together,
       until: (context) =>
         leaderIn(context.now) !== null || campaigning(context).filter(({ term }) => term === latestTerm(context.now)).length === 2,
     },
     {
-      text: ({ says }) => says.splitVote.both,
+      text: ({ texts }) => texts.splitVote.both,
       until: ({ now }) => leaderIn(now) !== null || [...votesIn(now).values()].filter((voters) => voters.length === 2).length === 2,
     },
     {
-      text: ({ says }) => says.splitVote.nobody,
-      question: ({ says: { questions } }) => ({
+      text: ({ texts }) => texts.splitVote.nobody,
+      question: ({ texts: { questions } }) => ({
         text: questions.splitVote.text,
         answers: [questions.splitVote.newTerm, questions.splitVote.changedVote],
         right: 0,
@@ -203,8 +203,8 @@ const SPLIT_VOTE: Scenario = {
     },
     {
       text: (context) => {
-        const { now, began, says } = context
-        const say = latestTerm(now) === latestTerm(began) + 1 ? says.splitVote.notSplit : says.splitVote.won
+        const { now, began, texts } = context
+        const say = latestTerm(now) === latestTerm(began) + 1 ? texts.splitVote.notSplit : texts.splitVote.won
         return say(displayName(context, leaderIn(now)), latestTerm(now))
       },
     },
@@ -218,7 +218,7 @@ const CUT_IN_TWO: Scenario = {
   isLucky: isSecondElectionClean,
   steps: [
     {
-      text: ({ says }) => says.cutInTwo.cut,
+      text: ({ texts }) => texts.cutInTwo.cut,
       offers: partitionButtons,
       until: (context) => {
         const [here, there] = sidesOf(context)
@@ -227,18 +227,18 @@ const CUT_IN_TWO: Scenario = {
     },
     {
       text: (context) =>
-        context.says.cutInTwo.silence(context.says.list(sidesOf(context)[1].map(context.name)), displayName(context, oldLeader(context))),
-      question: ({ says }) => {
-        const { text, none, one, two } = says.questions.cutInTwo
+        context.texts.cutInTwo.silence(context.texts.list(sidesOf(context)[1].map(context.name)), displayName(context, oldLeader(context))),
+      question: ({ texts }) => {
+        const { text, none, one, two } = texts.questions.cutInTwo
         return { text, answers: [none, one, two], right: 2 }
       },
       until: (context) => (oldLeader(context)?.role === 'leader' && hasSuccessor(context)) || isHealed(context),
     },
     {
-      text: ({ says }) => says.cutInTwo.twoLeaders,
+      text: ({ texts }) => texts.cutInTwo.twoLeaders,
       offers: (context) => [
         {
-          label: context.says.offers.addBoth('Rope', 'Kite'),
+          label: context.texts.offers.addBoth('Rope', 'Kite'),
           actions: [
             ...addButton(context, 'Rope', leaderIn(context.now)).actions,
             ...addButton(context, 'Kite', oldLeader(context)).actions,
@@ -249,21 +249,21 @@ const CUT_IN_TWO: Scenario = {
     },
     {
       text: (context) =>
-        context.says.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
-      offers: ({ says }) => [{ label: says.offers.mend, actions: [{ do: 'mend' }] }],
+        context.texts.cutInTwo.onlyOne(agreedEdit(context)?.text ?? '', pendingEdit(context)?.text ?? '', sidesOf(context)[0].length),
+      offers: ({ texts }) => [{ label: texts.offers.mend, actions: [{ do: 'mend' }] }],
       until: (context) => isOldFollowing(context) || isHealed(context),
     },
     {
-      text: (context) => context.says.cutInTwo.laterTerm(displayName(context, leaderIn(context.began))),
+      text: (context) => context.texts.cutInTwo.laterTerm(displayName(context, leaderIn(context.began))),
       until: (context) => doLogsAgree(context.now) || doesOldLead(context),
     },
     {
-      text: ({ now, began, says }) => says.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
+      text: ({ now, began, texts }) => texts.cutInTwo.rolledBack(editsSince(now, began).find(({ agreed }) => !agreed)?.text ?? ''),
       until: (context) => editsSince(context.now, context.began).every(({ agreed }) => agreed) || doesOldLead(context),
     },
     {
       text: (context) => {
-        const { cutInTwo } = context.says
+        const { cutInTwo } = context.texts
         if (doesOldLead(context)) return cutInTwo.leadsStill(displayName(context, oldLeader(context)))
         const count = editsSince(context.now, context.began).length
         return count < 2 ? cutInTwo.same : cutInTwo.onEveryList(count)
@@ -333,13 +333,13 @@ function pendingEdit(context: ScenarioContext): Edit | undefined {
   )
 }
 
-function partitionButtons({ now, began, says }: ScenarioContext): readonly StepButton[] {
+function partitionButtons({ now, began, texts }: ScenarioContext): readonly StepButton[] {
   const old = leaderIn(began)
   const companion = now.nodes.find(({ id }) => id !== old?.id)
   if (old === null || companion === undefined) return []
   const some = [old.id, companion.id]
   return [
-    { label: says.offers.cut, actions: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] },
+    { label: texts.offers.cut, actions: [{ do: 'cut', some, others: now.nodes.flatMap(({ id }) => (some.includes(id) ? [] : [id])) }] },
   ]
 }
 
@@ -356,20 +356,20 @@ export const KEEPER_SCENARIO: Scenario = {
   isLucky: (end) => leaderIn(end)?.id === PHAROS.node && latestTerm(end) === 1,
   steps: [
     {
-      text: (context) => context.says.keptList.leads(PHAROS.name, displayName(context, awake(context.now))),
+      text: (context) => context.texts.keptList.leads(PHAROS.name, displayName(context, awake(context.now))),
       offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 0,
     },
     {
       text: (context) =>
-        context.says.keptList.noVote(displayName(context, asleep(context.now)[0] ?? null), displayName(context, awake(context.now))),
+        context.texts.keptList.noVote(displayName(context, asleep(context.now)[0] ?? null), displayName(context, awake(context.now))),
       offers: sleepButtons,
       until: ({ now }) => asleep(now).length > 1,
     },
     {
-      text: (context) => context.says.keptList.add(displayName(context, awake(context.now))),
+      text: (context) => context.texts.keptList.add(displayName(context, awake(context.now))),
       offers: (context) => [addButton(context, 'Rope', awake(context.now))],
-      question: ({ says: { questions } }) => ({
+      question: ({ texts: { questions } }) => ({
         text: questions.keptList.text,
         answers: [questions.keptList.atOnce, questions.keptList.later],
         right: 0,
@@ -377,11 +377,11 @@ export const KEEPER_SCENARIO: Scenario = {
       until: (context) => someEdit(context, ({ agreed }) => agreed),
     },
     {
-      text: ({ now, began, says }) => says.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
+      text: ({ now, began, texts }) => texts.keptList.agreed(editsSince(now, began).find(({ agreed }) => agreed)?.text ?? ''),
       offers: wakeButtons,
       until: (context) => someEdit(context, (edit) => context.now.nodes.every((node) => node.state === 'up' && knowsCommitted(node, edit))),
     },
-    { text: ({ says }) => says.keptList.woken },
+    { text: ({ texts }) => texts.keptList.woken },
   ],
 }
 
@@ -397,14 +397,14 @@ function asleep(now: ClusterFrame): readonly DrawnNode[] {
   return now.nodes.filter(({ id, state }) => state !== 'up' && !leader.voters.includes(id))
 }
 
-function sleepButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
+function sleepButtons({ now, texts, name }: ScenarioContext): readonly StepButton[] {
   const next = awake(now)
-  return next === null ? [] : [{ label: says.offers.pause(name(next.id)), actions: [{ do: 'pause', node: next.id }] }]
+  return next === null ? [] : [{ label: texts.offers.pause(name(next.id)), actions: [{ do: 'pause', node: next.id }] }]
 }
 
-function wakeButtons({ now, says, name }: ScenarioContext): readonly StepButton[] {
+function wakeButtons({ now, texts, name }: ScenarioContext): readonly StepButton[] {
   const away = now.nodes.filter(({ state }) => state !== 'up')
-  const label = says.offers.resume(says.list(away.map(({ id }) => name(id))))
+  const label = texts.offers.resume(texts.list(away.map(({ id }) => name(id))))
   return [{ label, actions: away.map(({ id, state }) => ({ do: state === 'paused' ? 'resume' : 'open', node: id })) }]
 }
 

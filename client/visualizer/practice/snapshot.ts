@@ -15,25 +15,25 @@ export const SNAPSHOT: Scenario = {
   setup: { snapshotAfter: SNAPSHOT_AFTER, settings: { logTail: 0 } },
   steps: [
     {
-      text: (context) => context.says.snapshot.crash(context.name(lastFollower(context))),
+      text: (context) => context.texts.snapshot.crash(context.name(lastFollower(context))),
       offers: (context) => {
         const node = lastFollower(context)
-        return [{ label: context.says.offers.crash(context.name(node)), actions: [{ do: 'crash', node }] }]
+        return [{ label: context.texts.offers.crash(context.name(node)), actions: [{ do: 'crash', node }] }]
       },
       until: (context) => absent(context) !== null && absent(context)?.state !== 'up',
     },
     {
-      text: (context) => context.says.snapshot.away(absentName(context), lastIndexOf(absent(context))),
+      text: (context) => context.texts.snapshot.away(absentName(context), lastIndexOf(absent(context))),
       offers: (context) => [
         {
-          label: context.says.snapshot.addButton,
+          label: context.texts.snapshot.addButton,
           actions: itemsToCompact(context).flatMap((item) => addButton(context, item, writer(context)).actions),
         },
       ],
       until: (context) => isBack(context) || needsSnapshot(context),
     },
     {
-      text: (context) => context.says.snapshot.compacted(leaderName(context), leaderIn(context.now)?.snapshotIndex ?? 0),
+      text: (context) => context.texts.snapshot.compacted(leaderName(context), leaderIn(context.now)?.snapshotIndex ?? 0),
       offers: (context) => [addButton(context, 'Oats', writer(context))],
       until: (context) => {
         const leader = leaderIn(context.now)
@@ -43,18 +43,18 @@ export const SNAPSHOT: Scenario = {
     {
       text: (context) => {
         const [needed, first] = [lastIndexOf(absent(context)) + 1, leaderIn(context.now)?.log.first ?? 0]
-        return context.says.snapshot.restart(absentName(context), needed, leaderName(context), first)
+        return context.texts.snapshot.restart(absentName(context), needed, leaderName(context), first)
       },
       offers: (context) => restoreButtons(context, absent(context)),
       question: (context) => {
-        const { question, answers } = context.says.snapshot
+        const { question, answers } = context.texts.snapshot
         return { text: question(absentName(context)), answers: [answers.entries, answers.nothing, answers.snapshot], right: 2 }
       },
       until: (context) => snapshotSent(context) !== null || isCaughtUp(context) || (isBack(context) && !needsSnapshot(context)),
     },
     {
       text: (context) => {
-        const [sent, { snapshot }] = [snapshotSent(context), context.says]
+        const [sent, { snapshot }] = [snapshotSent(context), context.texts]
         if (sent === null) return snapshot.catchesUp(absentName(context))
         return snapshot.sends(context.name(sent.from), sent.fields?.lastIncludedIndex ?? 0)
       },
@@ -65,7 +65,7 @@ export const SNAPSHOT: Scenario = {
       until: (context) => hasInstalled(context) || isCaughtUp(context),
     },
     {
-      text: (context) => context.says.snapshot.installed(absentName(context), absent(context)?.snapshotIndex ?? 0),
+      text: (context) => context.texts.snapshot.installed(absentName(context), absent(context)?.snapshotIndex ?? 0),
       inspect: (context) => {
         const node = absent(context)
         return node && { node: node.id }
@@ -73,7 +73,7 @@ export const SNAPSHOT: Scenario = {
       until: isCaughtUp,
     },
     {
-      text: (context) => context.says.snapshot[hasInstalled(context) ? 'caughtUp' : 'notNeeded'](absentName(context)),
+      text: (context) => context.texts.snapshot[hasInstalled(context) ? 'caughtUp' : 'notNeeded'](absentName(context)),
     },
   ],
 }

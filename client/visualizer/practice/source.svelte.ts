@@ -61,8 +61,8 @@ export class PracticeSource implements Source {
 
   readonly #read = $derived.by(() => this.#story.until(this.#until))
 
-  get told(): readonly Sentence[] {
-    return this.#read.told
+  get sentences(): readonly Sentence[] {
+    return this.#read.sentences
   }
 
   get stops(): readonly PlaybackStop[] {

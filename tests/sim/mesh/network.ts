@@ -30,7 +30,7 @@ interface MeshTab {
   near: LocalChannelEvents | null
   isSignaled: boolean
   /** Arrival time of the signaling server's last event, to keep events in order. */
-  newsAt: Millis
+  lastEventAt: Millis
 }
 
 export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
@@ -65,7 +65,7 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
   }
 
   transport(endpoint: Endpoint, clock: Clock): Transport {
-    const meshTab: MeshTab = { endpoint, events: null, near: null, isSignaled: false, newsAt: 0 }
+    const meshTab: MeshTab = { endpoint, events: null, near: null, isSignaled: false, lastEventAt: 0 }
     this.#meshTabs.set(endpoint.tab, meshTab)
     const options: MeshOptions = {
       tab: endpoint.tab,
@@ -173,8 +173,8 @@ export class MeshNetwork implements SimulationNetwork, ChannelNetwork {
 
   /** Delivers a signaling event to a page, in order. */
   #notify(meshTab: MeshTab, notify: (events: SignalingEvents) => void): void {
-    meshTab.newsAt = Math.max(meshTab.newsAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
-    this.simulation.at(meshTab.newsAt, () => meshTab.endpoint.deliver(() => notify(meshTab.events!)))
+    meshTab.lastEventAt = Math.max(meshTab.lastEventAt, this.simulation.now + this.prng.between(...SIGNALING_MS))
+    this.simulation.at(meshTab.lastEventAt, () => meshTab.endpoint.deliver(() => notify(meshTab.events!)))
   }
 
   #died(meshTab: MeshTab): void {

@@ -10,13 +10,13 @@ import type { SimMachine } from '../../../shared/sim/machine.ts'
 import type { SimPage } from '../../../shared/sim/page.ts'
 import { clientOf, personOn, textsOf, type LinkBrowsers } from './browsers.ts'
 
-export const IS_TOLD = 'a page with an old link that reaches the server learns of the replacement'
+export const IS_NOTIFIED = 'a page with an old link that reaches the server learns of the replacement'
 export const NEEDS_CONSENT = 'an edit of the excluded person enters a new list only if a user accepted it'
 export const NOTHING_LOST = 'every edit reaches the newest list once'
 
 /** The machine whose user has only the first link. */
 export const EXCLUDED = 3
-const TOLD_WITHIN_MS: Millis = 1_500
+const NOTIFIED_WITHIN_MS: Millis = 1_500
 
 /** An item keeps the first word of its text. */
 export const keyOf = (text: string): string => text.split(' ')[0]!
@@ -46,7 +46,7 @@ export class LinkInvariants {
   /** `<machine> <key>` of the items that a user left out. */
   readonly #declined = new Set<string>()
   /** Since when the server has been able to tell each page, and through which page with a newer link. */
-  #untold = new Map<SimPage, { readonly since: Millis; readonly witness: SimPage }>()
+  #unnotified = new Map<SimPage, { readonly since: Millis; readonly witness: SimPage }>()
 
   constructor(browsers: LinkBrowsers) {
     this.#browsers = browsers
@@ -67,7 +67,7 @@ export class LinkInvariants {
   }
 
   serverRestarted(): void {
-    this.#untold.clear()
+    this.#unnotified.clear()
   }
 
   /** Call often. `online`: the pages that reach the server. */
@@ -82,15 +82,15 @@ export class LinkInvariants {
         replica?.link.predecessors && editsOfExcluded(replica).find((edit) => !this.#allowed.has(edit) && !alsoDeleted.has(edit))
       if (intruder !== undefined) simulation.fail(NEEDS_CONSENT, `${name} has "${intruder}"`)
     }
-    const before = this.#untold
-    this.#untold = new Map()
+    const before = this.#unnotified
+    this.#unnotified = new Map()
     for (const page of online.filter(({ seat }) => clientOf(seat)?.link.isReplaced === false)) {
       const witness = online.find((other) => this.#hasSuccessorOf(other, page))
       if (witness === undefined) continue
       const known = before.get(page)
       const since = known?.witness === witness ? known.since : simulation.now
-      this.#untold.set(page, { since, witness })
-      if (simulation.now - since > TOLD_WITHIN_MS) simulation.fail(IS_TOLD, `${page.name} is not told by ${witness.name}`)
+      this.#unnotified.set(page, { since, witness })
+      if (simulation.now - since > NOTIFIED_WITHIN_MS) simulation.fail(IS_NOTIFIED, `${page.name} is not told by ${witness.name}`)
     }
   }
 

@@ -30,7 +30,7 @@ export class FakeList {
   caret: Caret | null = null
   readonly #publish: (screen: Screen) => void
   readonly #agreeAfter: number
-  #undoStack: { readonly items: readonly Item[]; readonly stood?: string | undefined }[] = []
+  #undoStack: { readonly items: readonly Item[]; readonly textBeforePaste?: string | undefined }[] = []
   #redoStack: (readonly Item[])[] = []
   #next = 100
   #added: ItemId | null = null
@@ -55,7 +55,7 @@ export class FakeList {
         return this.#add(
           action.follows === true && this.#items.some(({ id }) => id === this.#added) ? this.#added : action.after,
           action.items,
-          action.stood,
+          action.textBeforePaste,
           action,
         )
       case 'paste':
@@ -88,13 +88,13 @@ export class FakeList {
       }
       case 'again':
       case 'dismiss':
-        return this.#editItem(action.id, (item) => ({ ...item, standing: AGREED }))
+        return this.#editItem(action.id, (item) => ({ ...item, status: AGREED }))
       case 'use-other':
         return this.#editItem(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
       case 'keep-this':
         return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
       case 'go-on':
-        return this.#view({ goingOn: null, clusterView: clusterOfOne() })
+        return this.#view({ recovery: null, clusterView: clusterOfOne() })
       case 'seen-back':
         return this.#updateRecovery({ back: null })
       case 'use-that':
@@ -145,9 +145,9 @@ export class FakeList {
   }
 
   /** Applies another user's change, optionally with an activity entry. */
-  remote(change: Change, news: Omit<ActivityEntry, 'number'> | null = null): void {
+  remote(change: Change, activity: Omit<ActivityEntry, 'number'> | null = null): void {
     const { view } = this.#list
-    if (news !== null) this.#view({ news: [...view.news, { ...news, number: (view.news.at(-1)?.number ?? 0) + 1 }] })
+    if (activity !== null) this.#view({ activity: [...view.activity, { ...activity, number: (view.activity.at(-1)?.number ?? 0) + 1 }] })
     this.#set({ items: change(this.#items) })
   }
 
@@ -177,13 +177,13 @@ export class FakeList {
   #add(
     after: ItemId | null,
     items: readonly NewItem[],
-    stood?: string,
+    textBeforePaste?: string,
     { untick = [], skipped = [], repeated = [] }: Partial<Additions> = {},
   ): void {
-    const added = items.map((item) => ({ ...item, id: `s1.${this.#next++}`, revision: 1, standing: this.#pending() }))
+    const added = items.map((item) => ({ ...item, id: `s1.${this.#next++}`, revision: 1, status: this.#pending() }))
     const here = added.filter(({ section }) => section === undefined)
     this.#added = here.at(-1)?.id ?? this.#added
-    this.#undoStack.push({ items: this.#items, stood })
+    this.#undoStack.push({ items: this.#items, textBeforePaste })
     const change: Change = (items) => {
       const at = after === null ? 0 : items.findIndex((item) => item.id === after) + 1
       const all = items.toSpliced(at, 0, ...here)
@@ -195,7 +195,7 @@ export class FakeList {
       return all
     }
     this.#set({ items: change(this.#items).map((item) => (untick.some(({ id }) => id === item.id) ? { ...item, done: false } : item)) })
-    if (items.length > (stood === undefined ? 20 : 1) || untick.length + skipped.length + repeated.length > 0)
+    if (items.length > (textBeforePaste === undefined ? 20 : 1) || untick.length + skipped.length + repeated.length > 0)
       this.#showToast({ is: 'added', count: items.length, untick, skipped, repeated, after: added.at(-1)?.id ?? after })
     this.#agree(added.map((item) => item.id))
   }
@@ -222,17 +222,17 @@ export class FakeList {
   }
 
   #editItem(id: ItemId, edit: (item: Item) => Item, order: Change = (items) => items): void {
-    this.#change((items) => order(items.map((item) => (item.id === id ? edit({ ...item, standing: this.#pending() }) : item))))
+    this.#change((items) => order(items.map((item) => (item.id === id ? edit({ ...item, status: this.#pending() }) : item))))
     this.#agree([id])
   }
 
   #updateRecovery(change: Partial<RecoveryView>): void {
-    const { goingOn } = this.#list.view
-    if (goingOn !== null) this.#view({ goingOn: { ...goingOn, ...change } })
+    const { recovery } = this.#list.view
+    if (recovery !== null) this.#view({ recovery: { ...recovery, ...change } })
   }
 
   #resolveConflict({ do: act, conflict: id }: Extract<Action, { do: 'use-that' | 'fine' }>): void {
-    const conflicts = this.#list.view.goingOn?.conflicts ?? []
+    const conflicts = this.#list.view.recovery?.conflicts ?? []
     const conflict = conflicts.find((one) => one.id === id)
     this.#updateRecovery({ conflicts: conflicts.filter((one) => one !== conflict) })
     if (act === 'fine' || conflict === undefined) return
@@ -247,9 +247,10 @@ export class FakeList {
     const before = this.#undoStack.pop()
     if (before === undefined) return this.#showToast({ is: 'nothing-to-undo' })
     this.#redoStack.push(this.#items)
-    this.#set({ items: before.items.map((item) => ({ ...item, standing: AGREED })) })
+    this.#set({ items: before.items.map((item) => ({ ...item, status: AGREED })) })
     const { returned } = this.#list.view
-    if (before.stood !== undefined) this.#view({ returned: [...returned, { number: returned.length + 1, text: before.stood }] })
+    if (before.textBeforePaste !== undefined)
+      this.#view({ returned: [...returned, { number: returned.length + 1, text: before.textBeforePaste }] })
     this.#showToast({ is: 'undone' })
   }
 
@@ -265,7 +266,7 @@ export class FakeList {
     this.#set({ items: change(this.#items) })
   }
 
-  #pending(): Item['standing'] {
+  #pending(): Item['status'] {
     return { is: 'pending', since: Date.now(), storedIn: 1, needed: 3, of: 5 }
   }
 
@@ -274,7 +275,7 @@ export class FakeList {
     setTimeout(() => {
       if (this.screen.at !== 'list') return
       this.#set({
-        items: this.#items.map((item) => (ids.includes(item.id) && item.standing.is === 'pending' ? { ...item, standing: AGREED } : item)),
+        items: this.#items.map((item) => (ids.includes(item.id) && item.status.is === 'pending' ? { ...item, status: AGREED } : item)),
       })
     }, this.#agreeAfter)
   }

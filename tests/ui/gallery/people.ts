@@ -43,9 +43,9 @@ export function clusterOfFive(lost = 0): ClusterView {
       ...(away ? { term: null, log: null } : {}),
     })
   })
-  return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, mood: lost < 3 ? 'agree' : 'too-few' }
+  return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, health: lost < 3 ? 'agree' : 'too-few' }
 }
 
 export function clusterOfOne(): ClusterView {
-  return { tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })], inTouch: 1, leader: 'a3f9q', sending: 0, mood: 'alone' }
+  return { tabs: [tab('a3f9q', ANA, { me: true, role: 'leader' })], inTouch: 1, leader: 'a3f9q', sending: 0, health: 'alone' }
 }

@@ -9,10 +9,10 @@ const ROSE: Person = { id: 'rose', name: 'Rose', flag: { hue: 'plum', pattern: '
 
 const TOGETHER: RecoveryView = { copy: null, offer: null, isUnderWay: false, conflicts: [], back: null }
 
-const market = (standings: { readonly [text: string]: ItemStatus } = {}): readonly Item[] =>
+const market = (statuses: { readonly [text: string]: ItemStatus } = {}): readonly Item[] =>
   TEXTS.map((line, i) => {
     const text = line.replace(/^\+/, '')
-    return { id: `m.${i}`, text, revision: 1, done: line.startsWith('+'), standing: standings[text] ?? AGREED }
+    return { id: `m.${i}`, text, revision: 1, done: line.startsWith('+'), status: statuses[text] ?? AGREED }
   })
 
 const pendingFor = (days: number): ItemStatus => ({ is: 'pending', since: Date.now() - days * DAY_MS, storedIn: 1, needed: 2, of: 2 })
@@ -22,7 +22,7 @@ const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market',
 /** Ben's phone is not connected. */
 function apart(days: number): ClusterView {
   const lost = tab('b3f9q', BEN, { device: 'phone', reach: 'lost', lastHere: Date.now() - days * DAY_MS, term: null, log: null })
-  return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, mood: 'too-few' }
+  return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, health: 'too-few' }
 }
 
 /** The phone was last connected `days` ago. */
@@ -33,19 +33,19 @@ function apartFor(days: number, isDue = false): RecoveryView {
 
 function alone(days: number, isDue = false, panel = false): ListScreen {
   const waits: Notice = { is: 'too-few', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
-  return list({ list: here(waiting(days)), clusterView: apart(days), goingOn: apartFor(days, isDue), notices: [waits] }, panel)
+  return list({ list: here(waiting(days)), clusterView: apart(days), recovery: apartFor(days, isDue), notices: [waits] }, panel)
 }
 
 /** Ben's phone has returned and its changes are merged. Shows Ben's tab if `isOwn`, otherwise Ana's. */
 function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScreen {
-  const added = ['Candles', 'Matches'].map((text, i): Item => ({ id: `b.${i}`, text, revision: 1, done: false, standing: AGREED }))
+  const added = ['Candles', 'Matches'].map((text, i): Item => ({ id: `b.${i}`, text, revision: 1, done: false, status: AGREED }))
   const [anas, bens] = [tab('a3f9q', ANA, { role: 'leader', mine: !isOwn }), tab('b3f9q', BEN, { device: 'phone', mine: isOwn })]
   const tabs = isOwn ? [{ ...bens, me: true }, anas] : [{ ...anas, me: true }, bens]
   return list({
     me: isOwn ? BEN : ANA,
     list: here([...market().map((item, i) => (i === 0 ? { ...item, done: true } : item)), ...added]),
-    clusterView: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, mood: 'agree' },
-    goingOn: { ...TOGETHER, back: { who: BEN, me: isOwn, changes: 3 }, conflicts },
+    clusterView: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, health: 'agree' },
+    recovery: { ...TOGETHER, back: { who: BEN, me: isOwn, changes: 3 }, conflicts },
   })
 }
 
@@ -54,9 +54,9 @@ function newcomer(): ListScreen {
   return list({
     me: ROSE,
     list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
-    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, mood: 'too-few' },
+    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, health: 'too-few' },
     notices: [{ is: 'read-along', missing: [BEN], needed: 1 }],
-    goingOn: apartFor(1, true),
+    recovery: apartFor(1, true),
     can: { edit: false, take: false, sections: false, undo: null, redo: null },
   })
 }
@@ -70,12 +70,12 @@ function later(): ListScreen {
     text,
     revision: 1,
     done: false,
-    standing: AGREED,
+    status: AGREED,
   }))
   const all = [...items().slice(0, 3), added[0]!, ...items().slice(3), ...added.slice(1)]
   const did = [...added.map(({ id }) => ['added', id] as const), ['finished', 's1.7'] as const, ['finished', 's1.11'] as const]
-  const news = did.map(([did, item], i) => ({ number: i + 1, by: BEN, did, item, what: '' }))
-  return list({ list: { at: 'here', name: 'Island weekend', items: all }, news })
+  const activity = did.map(([did, item], i) => ({ number: i + 1, by: BEN, did, item, what: '' }))
+  return list({ list: { at: 'here', name: 'Island weekend', items: all }, activity })
 }
 
 export const RECOVERY_SCREENS = {

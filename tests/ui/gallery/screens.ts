@@ -37,13 +37,13 @@ const TEXTS = [
 ]
 export const AGREED: ItemStatus = { is: 'agreed' }
 
-export function items(standings: { readonly [at: number]: ItemStatus } = {}): readonly Item[] {
+export function items(statuses: { readonly [at: number]: ItemStatus } = {}): readonly Item[] {
   return TEXTS.map((text, i) => ({
     id: `s1.${i + 1}`,
     text: text.replace(/^\+/, ''),
     revision: 1,
     done: text.startsWith('+'),
-    standing: standings[i] ?? AGREED,
+    status: statuses[i] ?? AGREED,
   }))
 }
 
@@ -72,7 +72,7 @@ function shopping(): readonly Item[] {
       text,
       revision: 1,
       done: line[0] === '+',
-      standing: AGREED,
+      status: AGREED,
       ...(line[0] === '#' && { heading: true }),
     }
   })
@@ -99,7 +99,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
       elsewhere: { others: [BEN, CHI, DOV], onlyHere: false },
       missed: [],
       onServer: null,
-      goingOn: null,
+      recovery: null,
       typing: [],
       stored: () => ({ storedIn: 4, of: 5 }),
       deletedBy: () => BEN,
@@ -115,7 +115,7 @@ export function list(view: Partial<View> = {}, panel = false): ListScreen {
       history: (id) => HISTORIES[id === 's1.1' ? 'long' : 'short'],
       toasts: [],
       returned: [],
-      news: [],
+      activity: [],
       can: { edit: true, take: true, sections: true, undo: 'Deleted', redo: null },
       ...view,
     },
@@ -243,7 +243,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
       clusterView: { ...clusterOfFive(3), sending: 3 },
       notices: [waits],
     }),
-  choosing: () => list({ clusterView: { ...clusterOfFive(1), leader: null, mood: 'choosing' } }),
+  choosing: () => list({ clusterView: { ...clusterOfFive(1), leader: null, health: 'choosing' } }),
   sending: () => list({ clusterView: { ...clusterOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
   fourteen: () =>
     list({
@@ -258,14 +258,16 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
     return list({ clusterView: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), mood: 'choosing', leader: null }, ...readOnly }),
-  waiting: () => list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), health: 'choosing', leader: null }, ...readOnly }),
+  waiting: () =>
+    list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
   copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
-  apart: () => list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+  apart: () =>
+    list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
   'no-server': () =>
-    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
   'no-links': () =>
-    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, mood: 'choosing', leader: null }, ...readOnly }),
+    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
   'apart-here': notice({ is: 'apart' }),
   reading: () =>
     list({
@@ -323,7 +325,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
           text: 'Rain jackets for everybody, even if the forecast says otherwise, and the dry bag for the phones',
           revision: 1,
           done: false,
-          standing: pending(2),
+          status: pending(2),
         },
         ...items(),
       ]),
@@ -337,7 +339,7 @@ export function many(n: number): ListScreen {
     text: `Item number ${i + 1}`,
     revision: 1,
     done: i % 7 === 0,
-    standing: AGREED,
+    status: AGREED,
   }))
   return list({ list: here(all) })
 }

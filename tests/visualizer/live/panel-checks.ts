@@ -22,7 +22,7 @@ export function readAlong(
   return { real: collector, sentences: () => textsOf(story!) }
 }
 
-const textsOf = (story: RecordingTranscript): readonly string[] => story.until(Infinity).told.map(({ text }) => text)
+const textsOf = (story: RecordingTranscript): readonly string[] => story.until(Infinity).sentences.map(({ text }) => text)
 
 export async function checkLiveTranscript(seed: number): Promise<void> {
   const tabs = await SimTabs.open(seed, 5)

@@ -97,10 +97,10 @@ test('the narration never reports a leader silence of 0 ms', () => {
 
 test('a failed candidate gives its lost election as the reason for its next pre-vote', () => {
   const asks = { type: 'RequestVote', from: 'ana', to: 'ben', entries: 0, yes: null } as const
-  const told = { type: 'TimeoutNow', from: 'ben', to: 'ana', term: 1, key: '', entries: 0, yes: null } as const
+  const timeoutNow = { type: 'TimeoutNow', from: 'ben', to: 'ana', term: 1, key: '', entries: 0, yes: null } as const
   const turn = { is: 'turn', node: 'ana' } as const
   const events: readonly Event[] = [
-    { ...turn, at: 5, heard: [told], said: [{ ...asks, term: 2, key: '2' }], now: { role: 'candidate', term: 2, deadline: 205 } },
+    { ...turn, at: 5, heard: [timeoutNow], said: [{ ...asks, term: 2, key: '2' }], now: { role: 'candidate', term: 2, deadline: 205 } },
     { ...turn, at: 205, heard: [], said: [{ ...asks, term: 3, key: 'pre 3' }], now: { role: 'pre-candidate', deadline: 400 } },
   ]
   expect(

@@ -48,7 +48,7 @@ describe.each(['paper', 'ours'] as const)('the log-repair scenario, led through 
       await settle(run)
     }
     turns = run.source.timeline.events.filter((event) => event.is === 'turn')
-    opening = run.playhead.told[0]!.text
+    opening = run.playhead.sentences[0]!.text
     run.close()
     const { frame } = steps[0]!
     leader = leaderIn(frame)!.id

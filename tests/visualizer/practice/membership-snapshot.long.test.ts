@@ -47,7 +47,7 @@ async function walk(scenario: Scenario, rules: 'paper' | 'ours', instead?: (run:
     await settle(run)
   }
   const { timeline } = run.source
-  const sentences = run.playhead.told.map(({ text }) => text)
+  const sentences = run.playhead.sentences.map(({ text }) => text)
   run.close()
   return { steps, sentences, timeline, turns: timeline.events.filter((event) => event.is === 'turn') }
 }
@@ -130,7 +130,7 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
       'Dov opens the list for the first time.',
       ...['2 of 3', '3 of 4', '2 of 3'].map((size) => `${nameOf(leader)} appends a new list of members, in which a majority is ${size}.`),
     ])
-    expect(marksOf(timeline, Infinity).map(({ words }) => words)).toEqual(['opened', 'left'])
+    expect(marksOf(timeline, Infinity).map(({ label }) => label)).toEqual(['opened', 'left'])
   })
 
   test('each step of the snapshot scenario says what the nodes did', async () => {
@@ -148,7 +148,7 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
 
     expect(compacted!.text).toContain(`${leaderName} has replaced all entries up to 4 with a snapshot`)
     expect(leaderAt(compacted)).toMatchObject({ snapshotIndex: 4, log: { first: 5, cells: [] } })
-    expect(stripOf(leaderAt(compacted), 19).cells[0]).toEqual({ is: 'early', words: '1–4', under: true, snapshot: 4 })
+    expect(stripOf(leaderAt(compacted), 19).cells[0]).toEqual({ is: 'early', label: '1–4', under: true, snapshot: 4 })
 
     expect(restart!.text).toContain(`${who} needs entry 2 next, but ${leaderName}’s log now begins at entry 5.`)
     expect([lastIndex(absentAt(restart)), leaderAt(restart).log.first]).toEqual([1, 5])
@@ -175,9 +175,9 @@ describe.each(['paper', 'ours'] as const)('under the %s rules', (rules) => {
     expect(caughtUp!.text).toContain(`${who} has caught up. Entries after the snapshot`)
     expect(absentAt(caughtUp)).toMatchObject({ log: leaderAt(caughtUp).log, commitIndex: 5 })
 
-    const told = sentences.join(' ')
-    expect(told).toContain(`${leaderName} takes a snapshot up to entry 4.`)
-    expect(told.match(/\w+ (asks how much|sends its snapshot|installs)[^.]*\./g)).toEqual([
+    const transcript = sentences.join(' ')
+    expect(transcript).toContain(`${leaderName} takes a snapshot up to entry 4.`)
+    expect(transcript.match(/\w+ (asks how much|sends its snapshot|installs)[^.]*\./g)).toEqual([
       `${leaderName} asks how much of its snapshot ${who} already has.`,
       `${leaderName} sends its snapshot to ${who}.`,
       `${who} installs the snapshot up to entry 4.`,
