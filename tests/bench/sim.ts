@@ -1,7 +1,7 @@
 /** The speed of the simulator on one core. */
 import { bundleSimulator } from '../../scripts/sim-bundle.ts'
-import type { runCoreSeed } from '../sim/core/run.ts'
-import type { runSeed } from '../sim/harness/run.ts'
+import type * as CoreRun from '../sim/core/run.ts'
+import type * as FullRun from '../sim/harness/run.ts'
 import type { RunResult } from '../sim/harness/run-result.ts'
 import type { Figures } from './figures.ts'
 
@@ -11,9 +11,9 @@ const SEEDS = 100
 
 /** Compiled as for `npm run sim` and the tests. */
 export async function simulatorSpeed(): Promise<Figures> {
-  const whole = await load<{ runSeed: typeof runSeed }>('tests/sim/harness/run.ts')
-  const bare = await load<{ runBareSeed: typeof runCoreSeed }>('tests/sim/core/run.ts')
-  const [ofWhole, ofBare] = [await timed((seed) => whole.runSeed({ seed })), await timed((seed) => bare.runBareSeed({ seed }))]
+  const whole = await load<typeof FullRun>('tests/sim/harness/run.ts')
+  const bare = await load<typeof CoreRun>('tests/sim/core/run.ts')
+  const [ofWhole, ofBare] = [await timed((seed) => whole.runSeed({ seed })), await timed((seed) => bare.runCoreSeed({ seed }))]
   return {
     sim_events_per_s: Math.round(ofWhole.events / ofWhole.seconds),
     sim_seeds_per_minute: Math.round((SEEDS / ofWhole.seconds) * 60),
