@@ -1,23 +1,35 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { ratiosOf } from './bench/compare-commits.ts'
-import { PARTS, argsFor, isStored, readOptions } from './bench/options.ts'
-import { PAGE, README, readResults, type Results } from './bench/results.ts'
-import { withFigures, withResults } from './bench/tables.ts'
+import type { Figures } from './bench/figures.ts'
+import { DEFAULT_PARTS, argsFor, isStored, readOptions } from './bench/options.ts'
+import { regressions } from './bench/regressions.ts'
+import { AIMS, PAGE, README, readResults, type Measured, type Results, type Run } from './bench/results.ts'
+import { aimsPage, withFigures, withResults } from './bench/tables.ts'
+
+const REFRESH = '`npm run bench -- --only size` rewrites the tables'
 
 test('docs/benchmarks.md shows the newest stored results', () => {
   const page = readFileSync(PAGE, 'utf8')
-  expect(page, '`npm run bench` writes the table of results').toBe(withResults(page, readResults()))
+  expect(page, REFRESH).toBe(withResults(page, readResults()))
 })
 
 test('the README has the figures of the newest results', () => {
   const readme = readFileSync(README, 'utf8')
-  expect(readme, '`npm run bench` writes the section on figures').toBe(withFigures(readme, readResults()))
+  expect(readme, REFRESH).toBe(withFigures(readme, readResults()))
 })
 
-const EMPTY_PAGE = '\n## Results\n\n\n## Method\n'
+test('aims.md judges the newest stored results', () => {
+  expect(readFileSync(AIMS, 'utf8'), REFRESH).toBe(aimsPage(readResults()))
+})
 
-test('the result table judges ratios and round trips against their aims, and names the commit of each part', () => {
+const EMPTY_PAGE = '\n## Results\n\n\n## Figures\n\n\n## Method\n'
+
+function measured(figures: Figures, run: Partial<Run> = {}): Measured {
+  return { release: '1.1.0', startedAt: '2030-02-03T10:00:00Z', commit: 'abc123', machine: 'a laptop', ...run, figures }
+}
+
+test('the table of aims judges ratios and round trips', () => {
   const figures = {
     latency_room_join_ms: 1_500,
     latency_room_join_y_webrtc_ms: 1_500,
@@ -25,27 +37,63 @@ test('the result table judges ratios and round trips against their aims, and nam
     latency_leader_edit_trips: 0.62,
     latency_edit_y_webrtc_ms: 52,
   }
-  const page = withResults(EMPTY_PAGE, {
-    latency: { commit: 'bbb', machine: 'a machine', figures },
-    core: { commit: 'aaa', machine: 'a machine', figures: {} },
-  })
+  const page = aimsPage({ latency: measured(figures) })
   expect(page).toContain('| 1,500 ms (1×) | y-webrtc: 1,500 ms | under 1×: missed |')
   expect(page).toContain('| 62 ms (0.6 R) | y-webrtc: 52 ms | at most 0.6 R: met |')
   expect(page).toContain('| The heap with that list | not measured |  | under 15 MB |')
-  expect(page).toContain('Measured at aaa (`core`); bbb (`latency`).')
 })
 
-test('the result table names the parts that ran on another machine', () => {
-  const page = withResults(EMPTY_PAGE, {
-    latency: { commit: 'aaa', machine: 'a fast machine', figures: {} },
-    class: { commit: 'aaa', machine: 'a slow machine', figures: {} },
+const OLDER = { release: '1.0.0', startedAt: '2030-01-01T10:00:00Z', machine: 'a phone' }
+
+test.each([
+  ['the page', withResults],
+  ['the README', withFigures],
+])('%s names the release and date of the run, ignoring sizes and parts without a row', (_, write) => {
+  const page = write(EMPTY_PAGE, {
+    latency: measured({ latency_link_ms: 1 }),
+    crashes: measured({ handoff_ms_p50: 1 }),
+    size: measured({ page_gzip_kb: 1 }, OLDER),
+    sim: measured({ sim_events_per_s: 1 }, OLDER),
   })
-  expect(page).toContain('measured on a fast machine.')
-  expect(page).toContain('`class` ran on a slow machine.')
+  expect(page).toContain('one run of Flotilla 1.1.0 on 2030-02-03, with a laptop')
+})
+
+test('the page and the README say when figures come from different runs, even of one day', () => {
+  const results = {
+    core: measured({ core_commits_per_s: 1 }, { startedAt: '2030-02-03T12:00:00Z' }),
+    latency: measured({ latency_link_ms: 1 }),
+    crashes: measured({ handoff_ms_p50: 1 }, OLDER),
+  }
+  expect(withResults(EMPTY_PAGE, results)).toContain('- Flotilla 1.0.0 on 2030-01-01, with a phone: `crashes`')
+  expect(withFigures(EMPTY_PAGE, results)).toContain('3 runs of Flotilla 1.1.0 on 2030-02-03 and Flotilla 1.0.0 on 2030-01-01')
+})
+
+test.each<[string, Figures, readonly string[]]>([
+  ['ignores a time that grew by less than a fifth', { open_50k_ms: 119 }, []],
+  ['reports a time that grew by more', { open_50k_ms: 121 }, ['121 ms, was 100 ms']],
+  ['ignores a time that doubled like its peer', { room_join_ms: 200, room_join_yjs_ms: 100 }, []],
+  ['reports a time that fell behind its peer', { room_join_yjs_ms: 25 }, ['100 ms (y-webrtc: 25 ms), was 100 ms (y-webrtc: 50 ms)']],
+  ['ignores a rate that rose', { core_commits_per_s: 200 }, []],
+  ['reports a rate that fell', { core_commits_per_s: 70 }, ['70, was 100']],
+  ['reports a count that was zero', { join_elections_full: 1 }, ['1, was 0']],
+])('the comparison with stored figures %s', (_, changes, expected) => {
+  const before = { open_50k_ms: 100, room_join_ms: 100, room_join_yjs_ms: 50, core_commits_per_s: 100, join_elections_full: 0 }
+  const lines = regressions({ tabs: measured(before) }, { tabs: measured({ ...before, ...changes }) })
+  expect(lines).toEqual(expected.map((text) => expect.stringContaining(text)))
+})
+
+test('a run with fewer closings or a shorter log is not stored', () => {
+  expect(isStored('crashes', readOptions(['--closings=2']))).toBe(false)
+  expect(isStored('join', readOptions(['--entries=6000']))).toBe(false)
+})
+
+test('the oversized list is measured only on request', () => {
+  expect(readOptions([]).parts).not.toContain('oversized')
+  expect(readOptions(['--only=oversized']).parts).toEqual(['oversized'])
 })
 
 test('once every part is stored, a row whose figure no part reports is an error', () => {
-  const results: Results = Object.fromEntries(PARTS.map((part) => [part, { commit: 'aaa', machine: 'a machine', figures: {} }]))
+  const results: Results = Object.fromEntries(DEFAULT_PARTS.map((part) => [part, measured({})]))
   expect(() => withResults(EMPTY_PAGE, results)).toThrow('no part reports')
 })
 

@@ -107,12 +107,11 @@ async function measureOurs(contexts: readonly BrowserContext[], base: string, ti
       },
       { count: EDITS, gap: GAP_MS },
     )
-    for (const { id, at } of starts) {
-      await third.waitForFunction((id) => window.bench.agreed.has(id), id)
-      const seen = await third.evaluate((id) => ({ agreed: window.bench.agreed.get(id)!, received: window.bench.received.get(id)! }), id)
-      agreed.push(seen.agreed - at)
-      pending.push(seen.received - at)
-    }
+    await third.waitForFunction((edits) => edits.every(({ id }) => window.bench.agreed.has(id)), starts)
+    const timesUntil = (event: 'agreed' | 'received'): Promise<number[]> =>
+      third.evaluate(({ starts, event }) => starts.map(({ id, at }) => window.bench[event].get(id)! - at), { starts, event })
+    agreed.push(...(await timesUntil('agreed')))
+    pending.push(...(await timesUntil('received')))
   }
   await closeTabs(pages)
 }

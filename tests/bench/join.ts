@@ -23,12 +23,18 @@ export interface Size {
   readonly entries: number
 }
 
-/** Four tabs of one browser, with a list that is larger than the limit, and with a full one. */
+/** Four tabs of one browser with a full list. */
 export async function joinOneMachine(base: string, entries: number): Promise<Figures> {
-  const measured = (at: string, items: number): Promise<Figures> =>
-    inOneBrowser((context) => joinAndReopen([context, context, context], context, at, { items, entries }))
-  const large = await withRoomFor(MANY_ITEMS, (at) => measured(at, MANY_ITEMS))
-  return { ...large, ...suffixed(await measured(base, LIMITS.items), '_full') }
+  return suffixed(await joinInOneBrowser(base, { items: LIMITS.items, entries }), '_full')
+}
+
+/** Four tabs of one browser with a list that is larger than the limit. */
+export function joinOversized(entries: number): Promise<Figures> {
+  return withRoomFor(MANY_ITEMS, (base) => joinInOneBrowser(base, { items: MANY_ITEMS, entries }))
+}
+
+function joinInOneBrowser(base: string, size: Size): Promise<Figures> {
+  return inOneBrowser((context) => joinAndReopen([context, context, context], context, base, size))
 }
 
 /** `newcomer`: the browser of the tab that joins. Where each machine has one voter (A14), it must be a machine of its own. */

@@ -1,9 +1,9 @@
-/** The options of `npm run bench`, which docs/benchmarks.md describes. */
+/** The options of `npm run bench`, which README.md in this folder describes. */
 import { parseArgs } from 'node:util'
 
-/** In this order, so that parts without a browser run first. */
+/** In the order in which they run. The parts that no published table shows come last. */
 export const PARTS = [
-  'sim',
+  'size',
   'core',
   'latency',
   'long-list',
@@ -11,16 +11,21 @@ export const PARTS = [
   'y',
   'throughput',
   'room',
-  'crashes',
-  'join',
-  'machines',
-  'class',
-  'rest',
-  'wake',
   'keeper',
   'signaling',
+  'crashes',
+  'join',
+  'class',
+  'rest',
+  'sim',
+  'machines',
+  'wake',
+  'oversized',
 ] as const
 export type Part = (typeof PARTS)[number]
+
+/** `oversized` needs a build of its own, and measures a list that no user can have. */
+export const DEFAULT_PARTS: readonly Part[] = PARTS.filter((part) => part !== 'oversized')
 
 const LATENCY_CASES = ['room', 'link', 'long-link', 'keeper-link', 'reopen', 'edit', 'keeper-edit'] as const
 export type LatencyCase = (typeof LATENCY_CASES)[number]
@@ -58,7 +63,7 @@ export function readOptions(args: readonly string[]): Options {
       json: { type: 'boolean', default: false },
       closings: { type: 'string', default: '30' },
       entries: { type: 'string', default: '100000' },
-      only: { type: 'string' },
+      only: { type: 'string', default: DEFAULT_PARTS.join(',') },
       'round-trip': { type: 'string', default: String(DEFAULT_ROUND_TRIP_MS) },
       case: { type: 'string' },
       samples: { type: 'string', default: '3' },
@@ -91,10 +96,12 @@ export function argsFor(part: Part, { closings, entries, roundTrip, cases, sampl
   return [...Object.entries(values).map(([name, value]) => `--${name}=${value}`), ...flags]
 }
 
-/** The tables need all of `latency` at the default round trip and `class` with hidden tabs, so a run with other options is not stored. */
-export function isStored(part: Part, { roundTrip, cases, samples, timeline, allVisible }: Options): boolean {
-  if (part === 'class') return !allVisible
+/** The tables describe the default method, so a run with fewer samples or other conditions is not stored. */
+export function isStored(part: Part, options: Options): boolean {
+  const { closings, entries, roundTrip, cases, samples, timeline, allVisible } = options
   const defaults = readOptions([])
+  if (closings < defaults.closings || entries !== defaults.entries) return false
+  if (part === 'class') return !allVisible
   const isDefault = roundTrip === defaults.roundTrip && cases.length === defaults.cases.length && samples >= defaults.samples && !timeline
   return part !== 'latency' || isDefault
 }

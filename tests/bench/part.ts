@@ -11,13 +11,12 @@ import type { Options, Part } from './options.ts'
 const dist = join(import.meta.dirname, '../../dist')
 
 const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> = {
+  size: async () => (await import('./size.ts')).downloadSizes(dist),
   sim: async () => (await import('./sim.ts')).simulatorSpeed(),
   core: async () => (await import('./core-speed.ts')).coreSpeed(),
   async tabs({ closings }) {
     const { oneMachine } = await import('./one-machine.ts')
-    const { frontSize, pageSize } = await import('./size.ts')
-    const sizes = { front_gzip_kb: frontSize(dist), page_gzip_kb: pageSize(dist) }
-    return { ...(await served((base) => oneMachine(base, closings))), ...sizes }
+    return served((base) => oneMachine(base, closings))
   },
   async y() {
     const { compareWithYjs: besideY } = await import('./compare-yjs.ts')
@@ -40,6 +39,7 @@ const MEASURES: Readonly<Record<Part, (options: Options) => Promise<Figures>>> =
     const { joinOneMachine } = await import('./join.ts')
     return served((base) => joinOneMachine(base, entries))
   },
+  oversized: async ({ entries }) => (await import('./join.ts')).joinOversized(entries),
   async machines(options) {
     const { threeMachines } = await import('./three-machines.ts')
     return served((base) => threeMachines(base, options))
@@ -69,6 +69,7 @@ async function outcomeOf(options: Options): Promise<Outcome> {
   try {
     return { figures: await MEASURES[options.parts[0]!](options) }
   } catch (error) {
+    console.error(error)
     return { failed: (error instanceof Error ? error.message : String(error)).split('\n')[0]! }
   }
 }

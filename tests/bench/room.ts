@@ -2,13 +2,13 @@
  * A page with a hundred seats, made with `openRoom`, with Yjs and with trystero: in the same three browsers, in turns. Two of them take
  * seats, and the third one comes later.
  */
-import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 import { p50, round, spread } from './figures.ts'
 import type { Figures } from './figures.ts'
 import { startNostrRelay } from './nostr-relay.ts'
 import { countFrames, sentBy } from './idle.ts'
 import { startSeatsSite, takeSeats, timeUntilSeen, untilSeen } from './seats-site.ts'
+import { librarySize } from './size.ts'
 import { closeTabs, pause, startMachine } from './tabs.ts'
 import { startYSignaling } from './y-site.ts'
 
@@ -32,7 +32,6 @@ interface Measures {
 export async function room(base: string): Promise<Figures> {
   const [signaling, relay] = [await startYSignaling(), startNostrRelay()]
   const servers = { flotilla: `${base}flotilla/room.js`, yjs: signaling.url, trystero: (await relay).url }
-  const library = await (await fetch(servers.flotilla)).text()
   const site = await startSeatsSite(KINDS)
   const machines = await Promise.all([1, 2, 3].map(() => startMachine()))
   const open = async (kind: Kind, k: number, name: string): Promise<Page> => {
@@ -52,8 +51,11 @@ export async function room(base: string): Promise<Figures> {
     await signaling.close()
     ;(await relay).close()
   }
-  const sizes = { flotilla: library, yjs: site.scripts.get('yjs')!, trystero: site.scripts.get('trystero')! }
-  return Object.assign({}, ...KINDS.map((kind) => figuresOf(kind, measured[kind]!, sizes[kind])), beside(measured)) as Figures
+  const sizes = {
+    room_gzip_yjs_kb: librarySize(site.scripts.get('yjs')!),
+    room_gzip_trystero_kb: librarySize(site.scripts.get('trystero')!),
+  }
+  return Object.assign({}, ...KINDS.map((kind) => figuresOf(kind, measured[kind]!)), sizes, beside(measured)) as Figures
 }
 
 /** One round: two browsers take all seats in turn, and then a third one joins. */
@@ -75,13 +77,12 @@ async function play(open: (k: number, name: string) => Promise<Page>, name: stri
   await closeTabs([...pages, newcomer])
 }
 
-function figuresOf(kind: Kind, { join, seen, bytes }: Measures, script: string): Figures {
+function figuresOf(kind: Kind, { join, seen, bytes }: Measures): Figures {
   const end = kind === 'flotilla' ? '' : `_${kind}`
   return {
     [`room_join${end}_ms`]: round(p50(join), 0),
     ...spread(`room_seen${end}_ms`, seen),
     [`room_bytes${end}`]: round(p50(bytes), 0),
-    [`room_gzip${end}_kb`]: round(gzipSync(script, { level: 9 }).length / 1_024, 1),
   }
 }
 

@@ -1,11 +1,23 @@
-/** The size of the page in kB: index.html and the files that it references, each compressed by gzip. */
+/** Download sizes in KiB, with each file compressed by gzip. The page is index.html and the files that it references. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { round } from './figures.ts'
+import { round, type Figures } from './figures.ts'
 
 /** Chunks that only a list needs. The front page renders without them. */
 const OF_LISTS = /assets\/(?:cluster|list|open-mesh)-/
+
+export function downloadSizes(dist: string): Figures {
+  return {
+    front_gzip_kb: frontSize(dist),
+    page_gzip_kb: pageSize(dist),
+    room_gzip_kb: librarySize(readFileSync(join(dist, 'room.js'), 'utf8')),
+  }
+}
+
+export function librarySize(script: string): number {
+  return round(gzipSync(script, { level: 9 }).length / 1_024, 1)
+}
 
 /** The first visit to a list. */
 export function pageSize(dist: string): number {

@@ -1,5 +1,6 @@
 /** The rows of the result tables: which figure each shows, what it is compared with, and its aim. */
 import { round } from './figures.ts'
+import { DEFAULT_ROUND_TRIP_MS } from './options.ts'
 
 export type Quantity = readonly [value: number, unit: string]
 
@@ -9,7 +10,10 @@ export interface TableRow {
   /** The result as a ratio or in round trips. If it is given, the aim applies to it. */
   readonly relative?: Quantity
   readonly comparison?: readonly [what: string, value: number]
+  /** Shown only in aims.md. */
   readonly aim?: readonly [bound: 'under' | 'at most' | 'at least', limit: number]
+  /** More is better. */
+  readonly isRate?: true
   readonly isInReadme?: true
 }
 
@@ -18,6 +22,19 @@ type Details = Omit<TableRow, 'measurement' | 'result'>
 
 const TWO_FRAMES_MS = 2_000 / 60
 const README = { isInReadme: true } as const
+
+const atMost = (limit: number): Details => ({ aim: ['at most', limit] })
+
+export const SECTIONS = [
+  { heading: `With a round trip (R) of ${DEFAULT_ROUND_TRIP_MS} ms`, rows: rowsWithDelay },
+  { heading: 'Without network delay', rows: rowsWithoutDelay },
+  { heading: 'Long lists and many tabs', rows: rowsAtScale },
+  { heading: 'Downloads (gzip) and resources', rows: resourceRows },
+] as const
+
+export function allRows(at: FigureLookup): readonly TableRow[] {
+  return SECTIONS.flatMap(({ rows }) => rows(at))
+}
 
 export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   const { row, versus } = buildersFor(at)
@@ -34,7 +51,7 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       ...README,
     }),
     row('A first visit to a list of 100 items, until it is editable', 'latency_link_ms', 'ms', trips('link', 11)),
-    row('The same when only the server has the list', 'latency_keeper_link_ms', 'ms', {
+    row('A first visit when only the server has the list', 'latency_keeper_link_ms', 'ms', {
       comparison: ['y-websocket', at('latency_link_y_websocket_ms')],
       ...trips('keeper_link', 9),
     }),
@@ -47,14 +64,14 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
       comparison: yWebrtcEdit,
       ...trips('leader_edit', 0.6),
     }),
-    row('The same, until its row is rendered', 'latency_leader_edit_shown_ms', 'ms'),
+    row("The leader's edit is drawn there", 'latency_leader_edit_shown_ms', 'ms', { comparison: yWebrtcEdit, ...README }),
     row("A follower's edit is agreed in another tab", 'latency_follower_edit_ms', 'ms', {
       comparison: yWebrtcEdit,
       ...trips('follower_edit', 1.1),
     }),
-    row('The same, until its row is rendered', 'latency_follower_edit_shown_ms', 'ms'),
+    row("A follower's edit is drawn there", 'latency_follower_edit_shown_ms', 'ms', { comparison: yWebrtcEdit }),
     versus(
-      'An edit through a keeper is agreed in another tab',
+      'An edit through a server that keeps the list is agreed in another tab',
       'latency_keeper_edit_ms',
       'ms',
       ['y-websocket', 'latency_edit_y_websocket_ms'],
@@ -66,14 +83,42 @@ export function rowsWithDelay(at: FigureLookup): readonly TableRow[] {
   ]
 }
 
-export function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
+function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
   const { row, versus } = buildersFor(at)
-  const atMost = (limit: number): Details => ({ aim: ['at most', limit] })
   const lowerBound = (what: string, trips: number): Details => {
     const bound = trips * at('rtt_ms_p50') + at('write_ms_p50')
     return { comparison: [what, bound], ...atMost(1.5 * bound) }
   }
   const paper = (ms: number): Details => ({ comparison: ['the Raft paper', ms], ...atMost(ms) })
+  return [
+    row("An edit is agreed in the leader's tab", 'agreed_leader_ms_p50', 'ms', lowerBound('one round trip and a write', 1)),
+    row("An edit is agreed in a follower's tab", 'agreed_follower_ms_p50', 'ms', lowerBound('two round trips and a write', 2)),
+    versus('Another tab has received an edit', 'seen_pending_ms_p50', 'ms', ['Yjs', 'seen_y_ms_p50'], atMost(1)),
+    {
+      measurement: 'Another tab knows that an edit is agreed',
+      result: [at('seen_agreed_over_y_p50') * at('seen_y_ms_p50'), 'ms'],
+      relative: [at('seen_agreed_over_y_p50'), '×'],
+      comparison: ['Yjs', at('seen_y_ms_p50')],
+      ...atMost(3),
+    },
+    versus('Edits a second, pipelined', 'burst_edits_per_s', '', ['Yjs', 'y_edits_per_s'], {
+      aim: ['at least', 3],
+      isRate: true,
+      ...README,
+    }),
+    row('Commits a second of the Raft core alone', 'core_commits_per_s', '', { aim: ['at least', 500_000], isRate: true }),
+    versus('Joining a room', 'room_join_ms', 'ms', ['y-webrtc', 'room_join_yjs_ms']),
+    versus('A room command reaches another browser', 'room_seen_ms_p50', 'ms', ['trystero', 'room_seen_trystero_ms_p50']),
+    versus('Opening a list that only the server has', 'keeper_1000_open_ms_p50', 'ms', ['y-websocket', 'y_server_open_ms_p50'], atMost(5)),
+    versus('An edit through the server', 'keeper_1000_edit_ms_p50', 'ms', ['y-websocket', 'y_server_edit_ms_p50']),
+    row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20), ...README }),
+    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171), ...README }),
+    row('That failover at p99', 'crash_remote_ms_p99', 'ms', paper(415)),
+  ]
+}
+
+function rowsAtScale(at: FigureLookup): readonly TableRow[] {
+  const { row } = buildersFor(at)
   return [
     row('A keystroke in a list of 4,990 items, with the CPU slowed 4×', 'long_list_key_just_opened_ms', 'ms', {
       ...atMost(TWO_FRAMES_MS),
@@ -81,32 +126,27 @@ export function rowsWithoutDelay(at: FigureLookup): readonly TableRow[] {
     }),
     row('Ticking an item of that list', 'long_list_tick_ms', 'ms', atMost(TWO_FRAMES_MS)),
     row('The heap with that list', 'long_list_heap_mb', 'MB', { aim: ['under', 15] }),
-    versus('Edits a second, pipelined', 'burst_edits_per_s', '', ['Yjs', 'y_edits_per_s'], { aim: ['at least', 3], ...README }),
-    versus('Processor time for one of those edits, in three tabs', 'edit_cpu_ms', 'ms', ['Yjs', 'y_edit_cpu_ms'], atMost(1 / 3)),
-    versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),
-    versus('A newcomer to a room has its state', 'room_join_ms', 'ms', ['y-webrtc', 'room_join_yjs_ms']),
-    versus('Opening a list that only the server has', 'keeper_1000_open_ms_p50', 'ms', ['y-websocket', 'y_server_open_ms_p50'], atMost(5)),
-    versus('An edit through a keeper', 'keeper_1000_edit_ms_p50', 'ms', ['y-websocket', 'y_server_edit_ms_p50']),
-    row("An edit is agreed, in the leader's tab", 'agreed_leader_ms_p50', 'ms', lowerBound('one round trip and a write', 1)),
-    row("An edit is agreed, in a follower's tab", 'agreed_follower_ms_p50', 'ms', lowerBound('two round trips and a write', 2)),
-    row('Another tab has received an edit, relative to Yjs', 'seen_pending_over_y_p50', '×', atMost(1)),
-    row('Another tab shows an edit as agreed, relative to Yjs', 'seen_agreed_over_y_p50', '×', atMost(3)),
-    row('Commits a second of the Raft core alone', 'core_commits_per_s', '', { aim: ['at least', 500_000] }),
-    row("Failover after the leader's tab closes (five tabs)", 'handoff_ms_p50', 'ms', { ...atMost(20), ...README }),
-    row("Failover after the leader's browser is killed", 'crash_remote_ms_p50', 'ms', { ...paper(171), ...README }),
-    row('The same at p99', 'crash_remote_ms_p99', 'ms', paper(415)),
     row('Reload with 50,000 log entries', 'open_50k_ms', 'ms', atMost(2_000)),
-    row('A stored list of 10,000 items is on screen', 'reopen_ms', 'ms', atMost(300)),
+    row('A stored list of 5,000 items is on screen', 'reopen_ms_full', 'ms', atMost(300)),
     row('A newcomer to 5,000 items votes', 'join_s_full', 's', atMost(1.5)),
-    row('A newcomer to 10,000 items votes', 'join_s', 's', atMost(2)),
-    row('Elections while it joins', 'join_elections', '', atMost(0)),
+    row('Elections while it joins', 'join_elections_full', '', atMost(0)),
     row('Forty tabs join in turn: the longest wait for the list', 'class_40_in_turn_there_ms_max', 'ms', atMost(5_000)),
     row('Forty tabs join at once: the longest wait', 'class_40_at_once_there_ms_max', 'ms', atMost(30_000)),
     row('The slowest edit reaches all of forty tabs', 'class_40_in_turn_seen_ms_max', 'ms', atMost(1_000)),
+  ]
+}
+
+function resourceRows(at: FigureLookup): readonly TableRow[] {
+  const { row, versus } = buildersFor(at)
+  return [
+    row('The front page', 'front_gzip_kb', 'KiB', atMost(70)),
+    row('A first visit to a list', 'page_gzip_kb', 'KiB', atMost(150)),
+    versus('The room library', 'room_gzip_kb', 'KiB', ['Yjs with its providers', 'room_gzip_yjs_kb']),
+    versus('Traffic for one room command', 'room_bytes', 'bytes', ['y-webrtc', 'room_bytes_yjs'], atMost(3)),
+    versus('Processor time for a pipelined edit, in three tabs', 'edit_cpu_ms', 'ms', ['Yjs', 'y_edit_cpu_ms'], atMost(1 / 3)),
     { measurement: 'Processor use of an idle tab (one of three)', result: [100 * at('rest_3_cores_a_tab'), '% of a core'] },
-    row('Its traffic', 'rest_3_bytes_a_tab', 'bytes a second'),
-    row('Download for the front page, by gzip', 'front_gzip_kb', 'kB', atMost(70)),
-    row('Download for a first visit to a list, by gzip', 'page_gzip_kb', 'kB', atMost(150)),
+    row('Traffic of an idle tab', 'rest_3_bytes_a_tab', 'bytes a second'),
+    versus('Server memory for each of 4,000 tabs', 'signaling_4000_kb_a_tab', 'KiB', ['y-webrtc', 'y_signaling_4000_kb_a_tab']),
   ]
 }
 

@@ -1,22 +1,25 @@
-/** Generates the result tables of docs/benchmarks.md and of the README from the stored figures. */
-import { DEFAULT_ROUND_TRIP_MS, PARTS } from './options.ts'
-import type { Results } from './results.ts'
-import { rowsWithDelay, rowsWithoutDelay } from './table-rows.ts'
+/** Generates the result tables of docs/benchmarks.md, the README and aims.md from the stored figures. */
+import { DEFAULT_PARTS, DEFAULT_ROUND_TRIP_MS, type Part } from './options.ts'
+import type { Results, Run } from './results.ts'
+import { SECTIONS, allRows, rowsWithDelay } from './table-rows.ts'
 import type { FigureLookup, Quantity, TableRow } from './table-rows.ts'
 
-const COLUMNS = ['Measurement', 'Result', 'Comparison', 'Aim']
+const COLUMNS = ['Measurement', 'Flotilla', 'Comparison']
 
 /** docs/benchmarks.md with its section "Results" regenerated. */
 export function withResults(page: string, results: Results): string {
   const at = lookupIn(results)
-  return withSection(page, 'Results', [
-    `Medians unless stated, measured on ${machineOf(results)}.`,
-    `### With a round trip (R) of ${DEFAULT_ROUND_TRIP_MS} ms`,
-    table(COLUMNS, rowsWithDelay(at).map(cellsOf)),
-    '### Without network delay',
-    table(COLUMNS, rowsWithoutDelay(at).map(cellsOf)),
-    [`Measured at ${commitsOf(results)}.`, ...otherMachinesOf(results)].join(' '),
-  ])
+  const runs = publishedRuns(results)
+  const describe = (run: Run): string => `${nameOf(run)}, with ${run.machine}`
+  const origin =
+    runs.length === 1
+      ? [`Medians unless stated, from one run of ${describe(runs[0]!)}.`]
+      : [
+          `Medians unless stated. The benchmark's parts come from ${runs.length} different runs:`,
+          runs.map((run) => `- ${describe(run)}: \`${run.parts.join('`, `')}\``).join('\n'),
+        ]
+  const tables = SECTIONS.flatMap(({ heading, rows }) => [`### ${heading}`, table(COLUMNS, rows(at).map(cellsOf))])
+  return withSection(page, 'Results', [...origin, ...tables])
 }
 
 /** The README with its section "Figures" regenerated. */
@@ -24,24 +27,44 @@ export function withFigures(readme: string, results: Results): string {
   const at = lookupIn(results)
   const shortTable = (heading: string, rows: readonly TableRow[]): string =>
     table(
-      [heading, 'Flotilla', 'Comparison'],
+      [heading, ...COLUMNS.slice(1)],
       rows.filter(({ isInReadme }) => isInReadme).map((row) => [row.measurement, format(row.result), comparisonOf(row)]),
     )
-  const [, cores, chromium] = /^(\d+) cores.*Chromium (\d+)/.exec(machineOf(results)) ?? []
+  const runs = publishedRuns(results)
+  const distinct = (describe: (run: Run) => string): string => [...new Set(runs.map(describe))].join(' and ')
+  const count = runs.length === 1 ? 'one run' : `${runs.length} runs`
+  const machines = distinct(({ machine }) => machine.replace(/^(\d+ cores).*(Chromium \d+).*/, '$1 and $2'))
   return withSection(readme, 'Figures', [
-    `Medians on ${cores} cores with Chromium ${chromium} ([all results and the method](docs/benchmarks.md)). An agreed edit is on the disks of a majority; Yjs shows an edit without waiting for any disk.`,
+    `Medians from ${count} of ${distinct(nameOf)}, with ${machines} ([all results and the method](docs/benchmarks.md)). An agreed edit is on the disks of a majority; Yjs shows an edit without waiting for any disk.`,
     shortTable(`With a round trip of ${DEFAULT_ROUND_TRIP_MS} ms`, rowsWithDelay(at)),
-    shortTable('Without network delay', rowsWithoutDelay(at)),
+    shortTable(
+      'Without network delay',
+      SECTIONS.flatMap(({ rows }) => (rows === rowsWithDelay ? [] : rows(at))),
+    ),
   ])
+}
+
+export function aimsPage(results: Results): string {
+  const at = lookupIn(results)
+  const tables = SECTIONS.flatMap(({ heading, rows }) => [
+    `## ${heading}`,
+    table(
+      [...COLUMNS, 'Aim'],
+      rows(at).flatMap((row) => (row.aim === undefined ? [] : [[...cellsOf(row), verdictOf(row)]])),
+    ),
+  ])
+  const intro =
+    '`npm run bench` writes this page from the aims in [table-rows.ts](table-rows.ts) and the [published results](../../docs/benchmarks.md).'
+  return `${['# Performance aims', intro, ...tables].join('\n\n')}\n`
 }
 
 function cellsOf(row: TableRow): readonly string[] {
   const { measurement, result, relative } = row
   const suffix = relative === undefined || Number.isNaN(relative[0]) ? '' : ` (${format(relative)})`
-  return [measurement, format(result) + suffix, comparisonOf(row), verdictOf(row)]
+  return [measurement, format(result) + suffix, comparisonOf(row)]
 }
 
-function comparisonOf({ comparison, result: [, unit] }: TableRow): string {
+export function comparisonOf({ comparison, result: [, unit] }: TableRow): string {
   return comparison === undefined ? '' : `${comparison[0]}: ${format([comparison[1], unit])}`
 }
 
@@ -55,9 +78,9 @@ function verdictOf({ aim, result, relative }: TableRow): string {
 }
 
 /** A missing figure is NaN while some part has never run. After that it is a mistake in a row, and throws. */
-function lookupIn(results: Results): FigureLookup {
-  const figures = new Map(PARTS.flatMap((part) => Object.entries(results[part]?.figures ?? {})))
-  const hasAllParts = PARTS.every((part) => part in results)
+export function lookupIn(results: Results): FigureLookup {
+  const figures = new Map(DEFAULT_PARTS.flatMap((part) => Object.entries(results[part]?.figures ?? {})))
+  const hasAllParts = DEFAULT_PARTS.every((part) => part in results)
   return (figure) => {
     const value = figures.get(figure)
     if (value === undefined && hasAllParts) throw new Error(`no part reports ${figure}: run npm run bench`)
@@ -65,22 +88,26 @@ function lookupIn(results: Results): FigureLookup {
   }
 }
 
-function machineOf(results: Results): string {
-  return (results.latency ?? results.tabs)!.machine
+type RunWithParts = Run & { readonly parts: readonly Part[] }
+
+/** The runs whose figures the tables show. Download sizes belong to no run: a test compares them with the current build. */
+function publishedRuns(results: Results): readonly RunWithParts[] {
+  const shown: string[] = []
+  allRows((figure) => {
+    shown.push(figure)
+    return Number.NaN
+  })
+  const runs = new Map<string, RunWithParts>()
+  for (const part of DEFAULT_PARTS) {
+    const measured = results[part]
+    if (part === 'size' || measured === undefined || !shown.some((figure) => figure in measured.figures)) continue
+    runs.set(measured.startedAt, { ...measured, parts: [...(runs.get(measured.startedAt)?.parts ?? []), part] })
+  }
+  return [...runs.values()]
 }
 
-/** Each commit, with the parts that were measured at it. */
-function commitsOf(results: Results): string {
-  const commits = new Set(PARTS.flatMap((part) => results[part]?.commit ?? []))
-  const partsAt = (commit: string): string[] => PARTS.filter((part) => results[part]?.commit === commit).map((part) => `\`${part}\``)
-  return [...commits].map((commit) => `${commit} (${partsAt(commit).join(', ')})`).join('; ')
-}
-
-/** A sentence for each machine other than the main one, because its figures cannot be compared with the rest. */
-function otherMachinesOf(results: Results): readonly string[] {
-  const others = new Set(PARTS.flatMap((part) => results[part]?.machine ?? []).filter((machine) => machine !== machineOf(results)))
-  const partsOn = (machine: string): string[] => PARTS.filter((part) => results[part]?.machine === machine).map((part) => `\`${part}\``)
-  return [...others].map((machine) => `${partsOn(machine).join(', ')} ran on ${machine}.`)
+function nameOf({ release, startedAt }: Run): string {
+  return `Flotilla ${release} on ${startedAt.split('T')[0]}`
 }
 
 /** Replaces everything between this heading and the next one of its level. */
@@ -95,7 +122,7 @@ function table(columns: readonly string[], rows: readonly (readonly string[])[])
 }
 
 /** To three significant digits, or two below ten. A ratio always gets three, so that a narrowly missed aim shows. */
-function format([value, unit]: Quantity): string {
+export function format([value, unit]: Quantity): string {
   if (Number.isNaN(value)) return 'not measured'
   const digits = value.toLocaleString('en', { maximumSignificantDigits: value < 10 && unit !== '×' ? 2 : 3 })
   return unit === '×' ? `${digits}×` : `${digits} ${unit}`.trim()

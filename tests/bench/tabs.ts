@@ -91,7 +91,9 @@ export async function untilVoters(pages: readonly Page[], count: number): Promis
  * rendering.
  */
 export async function leaderFirst(pages: readonly Page[]): Promise<readonly Page[]> {
+  const checkDeadline = deadlineFor('a leader')
   for (;;) {
+    checkDeadline()
     const roles = await Promise.all(pages.map((page) => page.evaluate(() => window.flotilla.status()?.role)))
     const leader = pages[roles.indexOf('leader')]
     if (leader !== undefined) return [leader, ...pages.filter((page) => page !== leader)]
@@ -107,7 +109,9 @@ export interface Settled {
 
 /** Waits until every tab hosts a voter, has a link to every other and knows the same leader, and until the machine is quiet again. */
 export async function settled(pages: readonly Page[]): Promise<Settled> {
+  const checkDeadline = deadlineFor('a stable cluster')
   for (;;) {
+    checkDeadline()
     const before = await ifSettled(pages)
     await pause(before === null ? POLL_MS : REST_MS)
     const after = before === null ? null : await ifSettled(pages)
@@ -117,7 +121,21 @@ export async function settled(pages: readonly Page[]): Promise<Settled> {
 
 /** Like `settled`, without waiting for the machine to be quiet. */
 export async function untilConnected(pages: readonly Page[]): Promise<void> {
-  while ((await ifSettled(pages)) === null) await pause(POLL_MS)
+  const checkDeadline = deadlineFor('all tabs to connect')
+  while ((await ifSettled(pages)) === null) {
+    checkDeadline()
+    await pause(POLL_MS)
+  }
+}
+
+const STUCK_MS = 120_000
+
+/** Returns a function that throws once the wait has lasted too long, so that a stuck part does not hold up the whole run. */
+function deadlineFor(what: string): () => void {
+  const deadline = performance.now() + STUCK_MS
+  return () => {
+    if (performance.now() > deadline) throw new Error(`timed out waiting for ${what}`)
+  }
 }
 
 /** A browser that starts uses all processors for a while. */
