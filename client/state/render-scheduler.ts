@@ -1,6 +1,6 @@
 /**
  * Schedules rendering: at most once per animation frame, with a pause after each render so that rendering never delays consensus. The
- * results of the user's own actions are rendered in the next frame.
+ * results of the user's own actions are rendered in the next frame. So are edits at a person's pace, as long as renders are quick.
  */
 import type { Millis } from '../../shared/host/ports.ts'
 
@@ -18,6 +18,14 @@ const PAUSE_FACTOR = 9
 const PAUSE_MAX_MS = 250
 /** In a large room the maximum pause grows by this much per tab, because each tab causes renders. */
 const PAUSE_MAX_PER_TAB_MS = 50
+/** A person's pace is at most this many edits in `PACE_WINDOW_MS`: five a second, and one more for network jitter. */
+const PACE_EDITS = 6
+const PACE_WINDOW_MS = 1_000
+/** An edit ends the pause only after a render of at most this duration, which is a third of the shortest election timeout. */
+const QUICK_MS = 50
+/** More than `FEW_TABS` could saturate a processor that they share, so five renders a second must fit in a tenth of the time. */
+const QUICK_WITH_MANY_TABS_MS = 20
+const FEW_TABS = 5
 /** The update interval of a hidden page. It gets no animation frames, but its title must still change. */
 const HIDDEN_MS = 250
 /** During an election, rendering waits for up to the duration of an uncontested one, because peers may be waiting for this tab's vote. */
@@ -53,6 +61,12 @@ export class RenderScheduler {
   /** `Work.commands` at the last render, or the last check for a burst. */
   #commands = 0
   #isUserWaiting = false
+  #wasQuick = true
+  #hasUnrenderedEdit = false
+  /** `Work.commands` at the last request for a render. */
+  #commandsAtRequest = 0
+  /** When the latest edits arrived, newest first. */
+  #editTimes: readonly Millis[] = []
 
   /** `work` returns null while there is no list yet. Rendering then never pauses, so that an arriving list is shown at once. */
   constructor(frames: Frames, publish: () => void, work: () => Work | null) {
@@ -63,9 +77,14 @@ export class RenderScheduler {
 
   /** Requests a render. Repeated calls are coalesced. */
   requestRender(): void {
-    if (this.#isDue) return
-    this.#isDue = true
-    this.#wait(this.#frames.isHidden() ? HIDDEN_MS : Math.max(this.#pauseUntil - this.#frames.now(), 0))
+    const isEdit = this.#recordEdits()
+    if (!this.#isDue) {
+      this.#isDue = true
+      this.#wait(this.#frames.isHidden() ? HIDDEN_MS : this.#remainingPause())
+    } else if (isEdit && this.#cancelPause !== null && this.#mayRenderEarly()) {
+      this.#cancelPause()
+      this.#wait(0)
+    }
   }
 
   /** Skips the current pause, because the user is waiting for the result of their own action. */
@@ -80,21 +99,52 @@ export class RenderScheduler {
   render(): void {
     const before = this.#frames.now()
     this.#publish()
-    this.#commands = this.#work()?.commands ?? 0
+    const work = this.#work()
+    const tabs = work?.tabs ?? 0
+    this.#commands = work?.commands ?? 0
     this.#burstSince = null
+    this.#hasUnrenderedEdit = false
     this.#isUserWaiting = false
     // The DOM is updated after this call returns, so measure the render's duration in a timer.
     this.#frames.later(0, () => {
       const now = this.#frames.now()
-      const work = this.#work()
-      const maxPause = work === null ? 0 : Math.max(PAUSE_MAX_MS, work.tabs * PAUSE_MAX_PER_TAB_MS)
-      this.#pauseUntil = now + Math.min(PAUSE_FACTOR * (now - before), maxPause)
+      const duration = now - before
+      const maxPause = work === null ? 0 : Math.max(PAUSE_MAX_MS, tabs * PAUSE_MAX_PER_TAB_MS)
+      // If an edit ended the last pause early, the rest is added to this one, so that other changes make up for the time.
+      const skipped = Math.max(this.#pauseUntil - before, 0)
+      this.#pauseUntil = now + Math.min(skipped + PAUSE_FACTOR * duration, maxPause)
+      this.#wasQuick = duration <= (tabs > FEW_TABS ? QUICK_WITH_MANY_TABS_MS : QUICK_MS)
     })
+  }
+
+  /** Records the edits since the last call, and returns whether there were any. */
+  #recordEdits(): boolean {
+    const before = this.#commandsAtRequest
+    this.#commandsAtRequest = this.#work()?.commands ?? 0
+    const count = Math.min(this.#commandsAtRequest - before, PACE_EDITS + 1)
+    // The user's own edit counts only once, when it is agreed.
+    if (count <= 0 || this.#isUserWaiting) return false
+    this.#editTimes = [...Array<Millis>(count).fill(this.#frames.now()), ...this.#editTimes].slice(0, PACE_EDITS + 1)
+    this.#hasUnrenderedEdit = true
+    return true
+  }
+
+  #mayRenderEarly(): boolean {
+    const isAtPersonPace = this.#frames.now() - (this.#editTimes[PACE_EDITS] ?? -Infinity) >= PACE_WINDOW_MS
+    return this.#hasUnrenderedEdit && isAtPersonPace && this.#wasQuick && !this.#frames.isHidden()
+  }
+
+  #remainingPause(): Millis {
+    if (this.#isUserWaiting || this.#frames.isHidden() || this.#mayRenderEarly()) return 0
+    return Math.max(Math.ceil(this.#pauseUntil - this.#frames.now()), 0)
   }
 
   #wait(delay: Millis): void {
     this.#cancelPause = this.#frames.later(delay, () => {
-      if (this.#shouldYieldToElection()) this.#wait(ELECTION_POLL_MS)
+      // Since the timer was set, the last render may have been measured, or an edit may have turned out to be the first of many.
+      const pause = this.#remainingPause()
+      if (pause > 0) this.#wait(pause)
+      else if (this.#shouldYieldToElection()) this.#wait(ELECTION_POLL_MS)
       else if (this.#shouldYieldToBurst()) this.#wait(BURST_POLL_MS)
       else this.#atNextFrame()
     })
