@@ -18,10 +18,10 @@ export interface ClusterView {
   /** The number of this tab's pending edits. */
   readonly sending: number
   /**
-   * `agree`: a leader is connected. `choosing`: there is none yet, but a majority is connected. `too-few`: no majority is connected.
+   * `healthy`: a leader is connected. `electing`: there is none yet, but a majority is connected. `no-majority`: no majority is connected.
    * `alone`: this tab is the whole cluster. Changes at once; the page adds delays.
    */
-  readonly health: 'agree' | 'choosing' | 'too-few' | 'alone'
+  readonly health: 'healthy' | 'electing' | 'no-majority' | 'alone'
   /** True if the cluster is idle: no tab is in use, so the leader sends a heartbeat only every five seconds. */
   readonly rests?: boolean
 }
@@ -34,13 +34,13 @@ export type IceProblem = { readonly is: 'off' | 'hidden' } | { readonly is: 'udp
 export interface RecoveryView {
   /** Null while there is a leader, because everything can then be agreed. */
   readonly copy: OwnCopy | null
-  /** Set if `{ do: 'go-on' }` works now. Null if there is no need, or if no connected tab has a copy. */
+  /** Set if `{ do: 'force-cluster' }` works now. Null if there is no need, or if no connected tab has a copy. */
   readonly offer: Offer | null
   /** The user has asked this tab to force a new cluster. Within seconds that succeeds, or `offer` is set again. */
   readonly isUnderWay: boolean
   /** Unresolved conflicts between changes in both clusters, oldest first. */
   readonly conflicts: readonly ShownConflict[]
-  /** A device came back. Set until `{ do: 'seen-back' }`. */
+  /** A device came back. Set until `{ do: 'dismiss-device-back' }`. */
   readonly back: DeviceBack | null
 }
 
@@ -63,8 +63,8 @@ export interface Offer {
 }
 
 /**
- * A value that was changed in both clusters. The list keeps its version until `{ do: 'use-that', conflict: id }`, or for good after `{ do:
- * 'fine', conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the losing version belongs to an absent user.
+ * A value that was changed in both clusters. The list keeps its version until `{ do: 'use-conflicting', conflict: id }`, or for good after `{ do:
+ * 'dismiss-conflict', conflict: id }`. `item` is on the list, or was deleted there. `isOfOthers`: the losing version belongs to an absent user.
  */
 export type ShownConflict = { readonly id: string; readonly isOfOthers?: boolean } & (
   | { readonly is: 'name'; readonly had: string }
@@ -97,8 +97,8 @@ export type RecoveryNotice =
   /** The last Keep or Stop failed. */
   | { readonly is: 'keeper-refused'; readonly problem: NonNullable<ServerCopy['problem']> }
   /** `kept`: the number of own edits that are waiting. */
-  | { readonly is: 'go-on'; readonly missing: readonly Tab[]; readonly kept: number }
-  /** Replaces `read-along` if a user without a copy may force a new cluster. */
+  | { readonly is: 'force-cluster'; readonly missing: readonly Tab[]; readonly kept: number }
+  /** Replaces `read-only` if a user without a copy may force a new cluster. */
   | { readonly is: 'newcomer'; readonly missing: readonly Tab[] }
   /** `device`: the kind of device that is back, if known. `conflicts`: how many changes have to be decided here. */
   | { readonly is: 'back'; readonly back: DeviceBack; readonly device: string | null; readonly conflicts: number }
@@ -119,9 +119,9 @@ export type RecoveryAction =
   /** Asks the signaling server to keep the list, or to forget it. */
   | { readonly do: 'keep-on-server'; readonly on: boolean }
   /** Forces a new cluster without the missing devices. Sent after the user has confirmed. */
-  | { readonly do: 'go-on' }
-  | { readonly do: 'use-that' | 'fine'; readonly conflict: string }
-  | { readonly do: 'seen-back' }
+  | { readonly do: 'force-cluster' }
+  | { readonly do: 'use-conflicting' | 'dismiss-conflict'; readonly conflict: string }
+  | { readonly do: 'dismiss-device-back' }
 
 // The guide on a practice list, which shows the user an election among their own tabs.
 
@@ -163,7 +163,7 @@ export interface Holder {
   readonly me: boolean
   /** The user's own take, which is not agreed yet. */
   readonly asked: boolean
-  /** True if this holder won a race against the user's own take. Set until `seen-first`. */
+  /** True if this holder won a race against the user's own take. Set until `dismiss-taken-first`. */
   readonly wasFirst: boolean
 }
 

@@ -48,12 +48,12 @@ export interface FrontScreen {
 }
 
 /**
- * `not-a-link`: the pasted text or the URL is not a share link. `half-a-link`: the link is truncated. `guest`: this tab may not store
- * anything, so it cannot create a list. `no-room`: the list could not be stored. `no-storage`: the browser's database does not respond.
+ * `not-a-link`: the pasted text or the URL is not a share link. `truncated-link`: the link is truncated. `guest`: this tab may not store
+ * anything, so it cannot create a list. `storage-full`: the list could not be stored. `no-storage`: the browser's database does not respond.
  * `not-loaded`: the code for lists could not be loaded. `not-deleted`: the server did not confirm that it deleted its copy, so the list
  * was not forgotten.
  */
-export type FrontProblem = 'not-a-link' | 'half-a-link' | 'guest' | 'no-room' | 'no-storage' | 'not-loaded' | 'not-deleted'
+export type FrontProblem = 'not-a-link' | 'truncated-link' | 'guest' | 'storage-full' | 'no-storage' | 'not-loaded' | 'not-deleted'
 
 /** The tutorial with simulated tabs. It has no list and stores nothing. */
 export interface PracticeScreen {
@@ -162,7 +162,7 @@ export type ItemStatus =
   /** `since`: when the oldest pending edit was made. It survives a reload. */
   | ({ readonly is: 'pending'; readonly since: Millis; readonly needed: number } & Stored)
   /**
-   * The item stays in `items` with the typed text until `again` or `dismiss`. `by`: who deleted it, if known. After `dismiss` it shows
+   * The item stays in `items` with the typed text until `resubmit` or `dismiss`. `by`: who deleted it, if known. After `dismiss` it shows
    * the agreed text, or disappears if it is deleted.
    */
   | { readonly is: 'refused'; readonly why: EditRefusal; readonly by: Person | null }
@@ -181,20 +181,20 @@ export type Notice =
   /** `Replacement.oldChanges` waits for an answer. `by`: the other people who made them, with null for an unknown person. */
   | { readonly is: 'old-changes'; readonly by: readonly (Person | null)[] }
   /**
-   * The node has stopped. `lend`: peers are connected, so `{ do: 'fresh-copy' }` works. `mends`: a reload continues from the stored data.
+   * The node has stopped. `canRefetch`: peers are connected, so `{ do: 'fresh-copy' }` works. `isFixedByReload`: a reload continues from the stored data.
    */
-  | { readonly is: 'stopped'; readonly lend: boolean; readonly mends?: boolean }
+  | { readonly is: 'stopped'; readonly canRefetch: boolean; readonly isFixedByReload?: boolean }
   /**
    * The quota is exhausted. `lacks` is what cannot be stored: new `edits`; the `copy` that peers sent since the page opened; or the `list`,
    * which cannot be shown at all.
    */
-  | { readonly is: 'no-room'; readonly lacks: 'edits' | 'copy' | 'list' }
+  | { readonly is: 'storage-full'; readonly lacks: 'edits' | 'copy' | 'list' }
   /**
    * Nothing can be agreed before `missing` of the tabs `whom` are connected. `kept`: the number of own edits that are waiting, or null if
    * nothing is stored.
    */
   | {
-      readonly is: 'too-few'
+      readonly is: 'no-majority'
       readonly missing: number
       readonly kept: number | null
       readonly whom: readonly Tab[]
@@ -205,13 +205,13 @@ export type Notice =
    * Nothing is stored here and there is no leader. Any `needed` tabs of these people would complete a majority. A person is listed once
    * for each tab.
    */
-  | { readonly is: 'read-along'; readonly missing: readonly Person[]; readonly needed: number }
+  | { readonly is: 'read-only'; readonly missing: readonly Person[]; readonly needed: number }
   /** A peer is in the room, but no connection comes up. `unstored`: pending edits are lost when this tab closes. */
-  | { readonly is: 'apart'; readonly unstored?: true; readonly iceProblem?: IceProblem }
+  | { readonly is: 'unreachable'; readonly unstored?: true; readonly iceProblem?: IceProblem }
   /** This browser has no WebRTC, or it is switched off. */
-  | { readonly is: 'no-links'; readonly unstored?: true }
+  | { readonly is: 'no-webrtc'; readonly unstored?: true }
   /** On a practice list: the cluster panel of the person named `by` is injecting faults into this tab. */
-  | { readonly is: 'lab'; readonly by: string }
+  | { readonly is: 'injected-fault'; readonly by: string }
   /** Others use a newer protocol. This tab must be reloaded to connect. */
   | { readonly is: 'too-old' }
   /** A proxy refuses requests until the user signs in. `unstored`: this tab stores nothing, so leaving the page would lose its edits. */
@@ -222,18 +222,18 @@ export type Notice =
   | { readonly is: 'private-window' }
   | { readonly is: 'no-storage' }
   /** The signaling server cannot be reached, but `others` tabs are connected. */
-  | { readonly is: 'no-introductions'; readonly others: number }
+  | { readonly is: 'signaling-down'; readonly others: number }
   /** The server has a newer build. This page keeps working. */
   | { readonly is: 'newer' }
   /** On a practice list: what to do next with one's own tabs. */
   | ({ readonly is: 'own-tabs' } & PracticeGuideStep)
   /** Another tab of this browser has the list open. Shown once in each browser. */
-  | { readonly is: 'twin' }
+  | { readonly is: 'sibling-tab' }
   /**
    * Asks for a name: the user has none, and has just opened a share link (`by` is null) or been joined by `by`. Shown once per browser,
    * until they answer or change something.
    */
-  | { readonly is: 'opened'; readonly me: Person; readonly by: Person | null }
+  | { readonly is: 'name-prompt'; readonly me: Person; readonly by: Person | null }
 
 /** A toast stays the same object until it disappears. `undo`: offer Undo, which sends `{ do: 'undo', of: toast.id }`. */
 export type Toast = { readonly id: ToastId } & (
@@ -241,19 +241,19 @@ export type Toast = { readonly id: ToastId } & (
   /** The user's take of this item was agreed after a noticeable wait. */
   | { readonly is: 'taken'; readonly text: string }
   /** An item that the user had also tried to take is free again. */
-  | { readonly is: 'given-back'; readonly by: Person | null; readonly text: string }
+  | { readonly is: 'unassigned'; readonly by: Person | null; readonly text: string }
   /** Another user renamed the list, perhaps without having seen this user's name for it (`mine`). */
   | { readonly is: 'renamed'; readonly by: Person | null; readonly mine: string }
   /** The majority is back, and the `agreed` edits made without it are now agreed. `withOthers` is false if no other tab is connected. */
-  | { readonly is: 'in-touch-again'; readonly agreed: number; readonly withOthers: boolean }
+  | { readonly is: 'reconnected'; readonly agreed: number; readonly withOthers: boolean }
   /** `count` changes that carry no text were pending for so long that their outcome is unknown. */
-  | { readonly is: 'unsure'; readonly count: number }
+  | { readonly is: 'outcome-unknown'; readonly count: number }
   /**
    * The user's actions failed wholly or in part. `causes` has one entry for each item or limit. `summary` is what remains of the action's
    * own toast, whose id was `of`; it is null if the failures belong to several actions.
    */
   | {
-      readonly is: 'left-alone'
+      readonly is: 'failed'
       readonly causes: readonly LeftItem[]
       readonly summary: StepSummary | FailedStep | null
       readonly of: ToastId | null
@@ -271,7 +271,7 @@ export type Toast = { readonly id: ToastId } & (
 
 /** What one action did. */
 export type StepSummary =
-  | { readonly is: 'deleted' | 'brought-back'; readonly text: string; readonly heading?: true }
+  | { readonly is: 'deleted' | 'restored'; readonly text: string; readonly heading?: true }
   | { readonly is: 'sorted' }
   | { readonly is: 'deleted-done' | 'unticked'; readonly count: number }
   | AddSummary
@@ -332,9 +332,9 @@ export type Action =
   | { readonly do: 'caret'; readonly at: Caret | null }
   | { readonly do: 'check'; readonly id: ItemId; readonly done: boolean }
   /** `from` is the id of the current take as the user saw it, or null if the item was free. */
-  | { readonly do: 'take' | 'give-back'; readonly id: ItemId; readonly from: string | null }
+  | { readonly do: 'take' | 'unassign'; readonly id: ItemId; readonly from: string | null }
   /** "OK": the user has seen who took the item first. */
-  | { readonly do: 'seen-first'; readonly id: ItemId }
+  | { readonly do: 'dismiss-taken-first'; readonly id: ItemId }
   /** A heading moves with the items of its section. */
   | { readonly do: 'move'; readonly id: ItemId; readonly after: ItemId | null }
   /** Turns an item into a heading, or a heading into an item. */
@@ -346,9 +346,9 @@ export type Action =
   /** `was`: the text that the user saw, if the row was being edited. A deleted heading leaves its items on the list. */
   | { readonly do: 'delete'; readonly id: ItemId; readonly was?: string }
   /** Restores a deleted item. With `text`, sets this earlier text, whether or not the item is deleted. */
-  | { readonly do: 'bring-back'; readonly id: ItemId; readonly text?: string }
+  | { readonly do: 'restore'; readonly id: ItemId; readonly text?: string }
   /** Submits a refused command again, as a new item if the old one is gone. */
-  | { readonly do: 'again'; readonly id: ItemId }
+  | { readonly do: 'resubmit'; readonly id: ItemId }
   /** "OK": the user has seen the refusal. */
   | { readonly do: 'dismiss'; readonly id: ItemId }
   /** For an item's `other` text: restores it, or keeps the current one. */
@@ -366,7 +366,7 @@ export type Action =
   | RecoveryAction
   | ReplacementAction
   /** Ends the faults that a cluster panel injects into this tab. */
-  | { readonly do: 'end-lab' }
+  | { readonly do: 'end-faults' }
   /** Opens or closes the cluster panel. Opening adds a history entry, and closing goes back if we added one. */
   | { readonly do: 'panel'; readonly open: boolean; readonly whole?: boolean }
   /** Deletes the stored copy and gets a fresh one from the others. */
@@ -375,7 +375,7 @@ export type Action =
   /** Goes to the sign-in page of a proxy. `inNewTab`: this page must stay open, because its edits are not stored. */
   | { readonly do: 'sign-in'; readonly inNewTab: boolean }
   /** Sets the name that others see. If it is empty, the user is called by their flag again. */
-  | { readonly do: 'call-me'; readonly name: string }
+  | { readonly do: 'set-name'; readonly name: string }
 
 // Replacing the list's link.
 
@@ -385,7 +385,7 @@ export interface Replacement {
   readonly obstacle: 'guest' | 'noMajority' | 'noServer' | null
   readonly isUnderWay: boolean
   /** Why the last action failed. `not-stored`: a write to storage failed. The others are about a pasted link. */
-  readonly problem: 'not-stored' | 'not-a-link' | 'half-a-link' | 'old-link' | null
+  readonly problem: 'not-stored' | 'not-a-link' | 'truncated-link' | 'old-link' | null
   /** The user has just made this link in this tab, and has yet to pass it on. */
   readonly isNew: boolean
   readonly oldChanges: OldChanges | null

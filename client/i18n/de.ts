@@ -296,9 +296,9 @@ export const de: Texts = {
 
   problems: {
     'not-a-link': 'Das ist kein Link zu einer Liste',
-    'half-a-link': 'Ein Teil dieses Links fehlt',
+    'truncated-link': 'Ein Teil dieses Links fehlt',
     guest: 'Ohne https lässt sich keine Liste erstellen. Öffne die Seite mit https oder auf dem Computer, der sie bereitstellt',
-    'no-room': 'Dieser Browser hat keinen Speicherplatz mehr für eine weitere Liste',
+    'storage-full': 'Dieser Browser hat keinen Speicherplatz mehr für eine weitere Liste',
     'no-storage': 'In diesem Browser darf die Seite nichts speichern',
     'not-loaded': 'Dieser Teil der Seite konnte nicht geladen werden. Bitte neu laden',
   },

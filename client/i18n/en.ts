@@ -318,9 +318,9 @@ export const en = {
 
   problems: {
     'not-a-link': 'That is not a link to a list',
-    'half-a-link': 'Part of this link is missing',
+    'truncated-link': 'Part of this link is missing',
     guest: 'Lists cannot be created without HTTPS. Open this page with HTTPS, or on the computer that serves it',
-    'no-room': 'This browser has no storage space for another list',
+    'storage-full': 'This browser has no storage space for another list',
     'no-storage': 'This browser does not let the page store anything',
     'not-loaded': 'This part of the page could not be loaded. Reload it',
   },

@@ -293,9 +293,9 @@ export const es: Texts = {
 
   problems: {
     'not-a-link': 'Eso no es un enlace a una lista',
-    'half-a-link': 'Falta una parte de este enlace',
+    'truncated-link': 'Falta una parte de este enlace',
     guest: 'Aquí no se puede crear una lista: la dirección no es https. Ábrela con https o en el equipo que la ofrece',
-    'no-room': 'Este navegador no tiene espacio para otra lista',
+    'storage-full': 'Este navegador no tiene espacio para otra lista',
     'no-storage': 'Este navegador no deja que la página guarde nada',
     'not-loaded': 'No se ha podido cargar esta parte de la página. Vuelve a cargarla',
   },

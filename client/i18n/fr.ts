@@ -295,9 +295,9 @@ export const fr: Texts = {
 
   problems: {
     'not-a-link': 'Ce n’est pas un lien vers une liste',
-    'half-a-link': 'Il manque une partie de ce lien',
+    'truncated-link': 'Il manque une partie de ce lien',
     guest: 'Impossible de créer une liste ici : l’adresse n’est pas en https. Ouvrez-la en https, ou sur l’ordinateur qui la fournit',
-    'no-room': 'Ce navigateur n’a plus d’espace de stockage pour une autre liste',
+    'storage-full': 'Ce navigateur n’a plus d’espace de stockage pour une autre liste',
     'no-storage': 'Ce navigateur ne permet pas à la page d’enregistrer quoi que ce soit',
     'not-loaded': 'Cette partie de la page n’a pas pu être chargée. Rechargez la page',
   },

@@ -104,9 +104,9 @@ function codeOf(id: string): string {
 }
 
 function healthOf({ majority, leader }: Status, isOnly: boolean): ClusterView['health'] {
-  if (!majority) return 'too-few'
-  if (leader === null) return 'choosing'
-  return isOnly ? 'alone' : 'agree'
+  if (!majority) return 'no-majority'
+  if (leader === null) return 'electing'
+  return isOnly ? 'alone' : 'healthy'
 }
 
 /** A leader that this tab does not follow has an older term, so it is shown as a follower. */

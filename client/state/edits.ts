@@ -26,8 +26,8 @@ import { isChangedBeyondTick, StepOutcome, type AuthorOf } from './step-outcome.
 const UNDO_MAX = 200
 /** If this many items are added at once, a toast offers to undo them together. For pasted items, two are enough. */
 const BULK_ADD_THRESHOLD = 20
-/** Toasts that the user did not cause. They must not hide a `left-alone` toast, which says that an action skipped some items. */
-const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['in-touch-again', 'taken', 'given-back', 'renamed', 'unsure'])
+/** Toasts that the user did not cause. They must not hide a `failed` toast, which says that an action skipped some items. */
+const UNPROMPTED: ReadonlySet<Toast['is']> = new Set(['reconnected', 'taken', 'unassigned', 'renamed', 'outcome-unknown'])
 
 /** One undo step: commands in the order in which to submit them. */
 interface UndoStep {
@@ -62,7 +62,7 @@ export class Edits {
   #toasts: Toast[] = []
   /** Commands with an unknown outcome. Retained for resending while the `unsure` toast is shown. */
   readonly #unsure: Command[] = []
-  /** The steps that the current `left-alone` toast is about. */
+  /** The steps that the current `failed` toast is about. */
   readonly #leftAlone = new Set<StepOutcome>()
   /** The step of each command that has no result yet. */
   readonly #outcomes = new Map<CommandId, StepOutcome>()
@@ -264,7 +264,7 @@ export class Edits {
   }
 
   /** Submits a refused command again. If its item no longer exists, the text becomes a new item. */
-  again(id: ItemId): void {
+  resubmit(id: ItemId): void {
     const refused = this.#refused.get(id)
     if (refused === undefined) return
     this.#refused.delete(id)
@@ -288,8 +288,8 @@ export class Edits {
     const id = this.#nextToast++
     // Only the newest toast is shown, except that a toast about lost edits stays until dismissed, because nothing else reports them.
     const added = { ...toast, id }
-    const unsure = toast.is === 'unsure' ? added : this.#toasts.find(({ is }) => is === 'unsure')
-    const leftAlone = toast.is === 'left-alone' ? added : this.#toasts.find(({ is }) => is === 'left-alone' && UNPROMPTED.has(toast.is))
+    const unsure = toast.is === 'outcome-unknown' ? added : this.#toasts.find(({ is }) => is === 'outcome-unknown')
+    const leftAlone = toast.is === 'failed' ? added : this.#toasts.find(({ is }) => is === 'failed' && UNPROMPTED.has(toast.is))
     const lasting = [leftAlone, unsure].filter((one) => one !== undefined)
     this.#toasts = lasting.length > 0 ? lasting : [added]
     return id
@@ -301,7 +301,7 @@ export class Edits {
   }
 
   dismissToast(id: ToastId): void {
-    if (this.#toasts.some((toast) => toast.id === id && toast.is === 'unsure')) this.#unsure.length = 0
+    if (this.#toasts.some((toast) => toast.id === id && toast.is === 'outcome-unknown')) this.#unsure.length = 0
     this.#toasts = this.#toasts.filter((toast) => toast.id !== id)
   }
 
@@ -316,8 +316,8 @@ export class Edits {
     if (result.ok) {
       if (mayMerge) this.arrivals.add(id)
       this.#unapplied.delete(id)
-      if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'left-alone')) {
-        this.removeToasts('left-alone')
+      if (known?.accepted(id) === true && this.#leftAlone.has(known) && this.#toasts.some(({ is }) => is === 'failed')) {
+        this.removeToasts('failed')
         if (!this.#reportFailures(known) && known.announced !== null)
           this.#toasts.unshift({ ...known.announced.summary, id: known.announced.toast })
       }
@@ -337,15 +337,15 @@ export class Edits {
     if (outcome.refused(command, id, reason, this.#client.replica.agreed) && outcome.causes.length > 0) this.#reportFailures(outcome)
   }
 
-  /** Adds a step's failures to the single `left-alone` toast. Returns false if there are none to show. */
+  /** Adds a step's failures to the single `failed` toast. Returns false if there are none to show. */
   #reportFailures(outcome: StepOutcome): boolean {
-    if (!this.#toasts.some(({ is }) => is === 'left-alone')) this.#leftAlone.clear()
+    if (!this.#toasts.some(({ is }) => is === 'failed')) this.#leftAlone.clear()
     const all = [...this.#leftAlone.add(outcome)].flatMap(({ causes }) => causes)
     if (all.length === 0) return false
     const causes = [...new Map(all.filter((one) => one !== null).map((one) => ['id' in one ? one.id : one.why, one])).values()]
     const summary = this.#leftAlone.size === 1 ? outcome.summary : null
-    if (summary === null && causes.length === 0) this.removeToasts('deleted', 'brought-back')
-    else this.toast({ is: 'left-alone', causes, summary, of: outcome.announced?.toast ?? null })
+    if (summary === null && causes.length === 0) this.removeToasts('deleted', 'restored')
+    else this.toast({ is: 'failed', causes, summary, of: outcome.announced?.toast ?? null })
     return true
   }
 
@@ -405,10 +405,10 @@ export class Edits {
 
   /** Adds a command with an unknown outcome to the single `unsure` toast. */
   #reportUnsure(command: Command): void {
-    const asked = this.#toasts.find(({ is }) => is === 'unsure')
+    const asked = this.#toasts.find(({ is }) => is === 'outcome-unknown')
     this.#toasts = this.#toasts.filter((toast) => toast !== asked)
     this.#unsure.push(command)
-    this.toast({ is: 'unsure', count: this.#unsure.length })
+    this.toast({ is: 'outcome-unknown', count: this.#unsure.length })
   }
 
   #refuse(command: Command, id: string, why: EditRefusal): void {

@@ -90,11 +90,11 @@ export class JoinProgress {
 
   /** The notices that follow from this stage. */
   notices(stage: JoinStage, people: People): readonly Notice[] {
-    if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'apart' }]
-    if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-links' }]
+    if (stage.at === 'here' && this.#reached === 'apart') return [{ is: 'unreachable' }]
+    if (stage.at === 'here' && this.#reached === 'impossible') return [{ is: 'no-webrtc' }]
     if (stage.at !== 'reading' || stage.missing === null || stage.missing.nodes.length === 0) return []
     const { nodes, needed } = stage.missing
-    return [{ is: 'read-along', missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })), needed }]
+    return [{ is: 'read-only', missing: nodes.map(({ node, person }) => people.person(person ?? { id: node, name: '' })), needed }]
   }
 
   /** A stored list is shown at once, a new copy only when it is complete. If there is a leader, this tab must also have become a member. */

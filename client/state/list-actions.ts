@@ -10,11 +10,11 @@ import type { PageAction } from './page-actions.ts'
 const CLUSTER_ACTIONS = [
   'dismiss-notice',
   'keep-on-server',
-  'end-lab',
-  'go-on',
-  'use-that',
-  'fine',
-  'seen-back',
+  'end-faults',
+  'force-cluster',
+  'use-conflicting',
+  'dismiss-conflict',
+  'dismiss-device-back',
   'replace-link',
   'own-link',
   'answer-old-changes',
@@ -41,8 +41,8 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
     case 'check':
       return edits.do({ type: 'check', id: action.id, done: action.done }, 'check')
     case 'take':
-    case 'give-back':
-    case 'seen-first':
+    case 'unassign':
+    case 'dismiss-taken-first':
       return list.takes.action(action)
     case 'move':
       return edits.move(action.id, action.after)
@@ -59,9 +59,9 @@ export function dispatchListAction(list: ListState, action: Exclude<Action, Page
       return edits.allDone(action.do)
     case 'delete':
       return edits.delete(action.id, action.was)
-    case 'bring-back':
-      return bringBack(edits, action)
-    case 'again':
+    case 'restore':
+      return restore(edits, action)
+    case 'resubmit':
     case 'dismiss':
       return edits[action.do](action.id)
     case 'use-other':
@@ -92,20 +92,20 @@ function dispatchClusterAction(list: ListState, action: ClusterAction): void {
     case 'answer-old-changes':
     case 'open-new-link':
       return list.replacement.action(action)
-    case 'end-lab':
+    case 'end-faults':
       return list.open.faults?.end()
-    case 'go-on':
-    case 'use-that':
-    case 'fine':
-    case 'seen-back':
+    case 'force-cluster':
+    case 'use-conflicting':
+    case 'dismiss-conflict':
+    case 'dismiss-device-back':
       return list.recovery.action(action)
     default:
       return action satisfies never
   }
 }
 
-function bringBack(edits: Edits, { id, text }: { readonly id: ItemId; readonly text?: string }): void {
+function restore(edits: Edits, { id, text }: { readonly id: ItemId; readonly text?: string }): void {
   const slot = edits.view().overlay.list.order.find(id)
   if (text === undefined) edits.do({ type: 'restore', id }, 'restore')
-  else if (slot !== null) edits.submitAsOneStep(restoreTextCommands(slot, text), { is: 'brought-back', text })
+  else if (slot !== null) edits.submitAsOneStep(restoreTextCommands(slot, text), { is: 'restored', text })
 }

@@ -8,7 +8,7 @@ import type { ClusterView, Notice, PracticeGuideStep, Person } from '../view.ts'
 import { read, write } from '../storage/web-storage.ts'
 
 /** Shorter times without a majority are caused by elections and slow links, and are not worth a notice. */
-const TOO_FEW_AFTER_MS = 1_500
+const NO_MAJORITY_AFTER_MS = 1_500
 
 export interface NoticeInput {
   readonly client: ListClientApi
@@ -38,13 +38,13 @@ export interface NoticeInput {
 
 export function noticesOf(input: NoticeInput): readonly Notice[] {
   const { iceProblem } = input.clusterView
-  const arriving = input.arriving.map((notice) => (notice.is === 'apart' && iceProblem ? { ...notice, iceProblem } : notice))
+  const arriving = input.arriving.map((notice) => (notice.is === 'unreachable' && iceProblem ? { ...notice, iceProblem } : notice))
   const notices = [...persistentNotices(input), ...arriving, ...dismissibleNotices(input).filter(({ is }) => !input.dismissed.has(is))]
   if (!isGuest(input.client)) return notices
   const byHttps = secureLink()
   return notices.map((notice) => {
-    if (notice.is === 'too-few') return { ...notice, kept: null, ...(byHttps === null ? {} : { byHttps }) }
-    return notice.is === 'apart' || notice.is === 'no-links' || notice.is === 'sign-in' || notice.is === 'moved'
+    if (notice.is === 'no-majority') return { ...notice, kept: null, ...(byHttps === null ? {} : { byHttps }) }
+    return notice.is === 'unreachable' || notice.is === 'no-webrtc' || notice.is === 'sign-in' || notice.is === 'moved'
       ? { ...notice, unstored: true }
       : notice
   })
@@ -68,12 +68,12 @@ function persistentNotices({
   const isLost =
     client.storageError === 'lost' || (phase.at === 'stopped' && phase.why.why === 'storage' && phase.why.error.type === 'lost')
   if (isLost) notices.push({ is: 'no-storage' })
-  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', lend: canRefetch(client), mends: isCloned(phase) })
-  if (isWithoutRoom) notices.push({ is: 'no-room', lacks: hasList ? 'copy' : 'list' })
-  else if (isFull || client.storageError === 'full') notices.push({ is: 'no-room', lacks: 'edits' })
-  if (withoutMajoritySince !== null && now - withoutMajoritySince >= TOO_FEW_AFTER_MS) notices.push(tooFew(clusterView, status))
+  else if (phase.at === 'stopped' && !isFull) notices.push({ is: 'stopped', canRefetch: canRefetch(client), isFixedByReload: isCloned(phase) })
+  if (isWithoutRoom) notices.push({ is: 'storage-full', lacks: hasList ? 'copy' : 'list' })
+  else if (isFull || client.storageError === 'full') notices.push({ is: 'storage-full', lacks: 'edits' })
+  if (withoutMajoritySince !== null && now - withoutMajoritySince >= NO_MAJORITY_AFTER_MS) notices.push(noMajority(clusterView, status))
   if (isTooOld || isBehind(client)) notices.push({ is: 'too-old' })
-  if (heldBy !== null) notices.push({ is: 'lab', by: heldBy })
+  if (heldBy !== null) notices.push({ is: 'injected-fault', by: heldBy })
   return notices
 }
 
@@ -85,26 +85,26 @@ function dismissibleNotices(input: NoticeInput): readonly Notice[] {
   if (isGuest(client) && !isWithoutRoom)
     notices.push(globalThis.isSecureContext ? { is: 'no-storage' } : { is: 'guest', byHttps: secureLink() })
   if (isPrivate) notices.push({ is: 'private-window' })
-  if (status.signaling === 'down' && status.peers.length > 0) notices.push({ is: 'no-introductions', others: status.peers.length })
+  if (status.signaling === 'down' && status.peers.length > 0) notices.push({ is: 'signaling-down', others: status.peers.length })
   if (isOutdated) notices.push({ is: 'newer' })
   if (!hasList) return notices
   if (ownTabs !== null) return [...notices, { is: 'own-tabs', ...ownTabs }]
-  const hasTwin = connectedTabsOf(client).tabs.some(({ isHere }) => isHere)
-  if (hasTwin && !wasDismissed('twin')) notices.push({ is: 'twin' })
-  if (unnamed === null || wasDismissed('opened')) return notices
+  const hasSibling = connectedTabsOf(client).tabs.some(({ isHere }) => isHere)
+  if (hasSibling && !wasDismissed('sibling-tab')) notices.push({ is: 'sibling-tab' })
+  if (unnamed === null || wasDismissed('name-prompt')) return notices
   // A user who is alone with a list, or only with its keeper, needs no name.
   const by = clusterView.tabs.find(({ mine, device, reach }) => !mine && device !== 'server' && reach === 'up')?.person ?? null
-  if (!client.hadStored && !hasTwin) notices.push({ is: 'opened', me: unnamed, by: null })
-  else if (by !== null) notices.push({ is: 'opened', me: unnamed, by })
+  if (!client.hadStored && !hasSibling) notices.push({ is: 'name-prompt', me: unnamed, by: null })
+  else if (by !== null) notices.push({ is: 'name-prompt', me: unnamed, by })
   return notices
 }
 
-function tooFew({ tabs }: ClusterView, { voters, hosted, peers, pending }: Status): Notice {
+function noMajority({ tabs }: ClusterView, { voters, hosted, peers, pending }: Status): Notice {
   const lost = tabs.filter(({ voter, reach }) => voter && reach !== 'up')
   const linked = [...hosted, ...peers.flatMap(({ nodes }) => nodes)]
   const there = voters.filter((voter) => linked.includes(voter)).length
   const missing = Math.max(majorityOf(voters.length) - there, 1)
-  return { is: 'too-few', missing, kept: pending, whom: lost }
+  return { is: 'no-majority', missing, kept: pending, whom: lost }
 }
 
 export function isQuotaExceeded(phase: Phase): boolean {
@@ -137,7 +137,7 @@ function secureLink(): string | null {
 
 // localStorage keys of the notices that a browser shows only until they are dismissed once.
 
-const KEYS: { readonly [is in Notice['is']]?: string } = { twin: 'flotilla:twin-seen', opened: 'flotilla:name-seen' }
+const KEYS: { readonly [is in Notice['is']]?: string } = { 'sibling-tab': 'flotilla:twin-seen', 'name-prompt': 'flotilla:name-seen' }
 
 function wasDismissed(notice: Notice['is']): boolean {
   const key = KEYS[notice]

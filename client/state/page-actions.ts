@@ -3,7 +3,7 @@ import type { Action } from '../view.ts'
 
 export type PageAction = Extract<
   Action,
-  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'sign-in' | 'fresh-copy' | 'call-me' }
+  { do: 'create' | 'create-all' | 'open' | 'forget' | 'panel' | 'reload' | 'sign-in' | 'fresh-copy' | 'set-name' }
 >
 
 const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
@@ -15,7 +15,7 @@ const PAGE_ACTIONS: ReadonlySet<Action['do']> = new Set<PageAction['do']>([
   'reload',
   'sign-in',
   'fresh-copy',
-  'call-me',
+  'set-name',
 ])
 
 export function isPageAction(action: Action): action is PageAction {

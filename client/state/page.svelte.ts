@@ -136,7 +136,7 @@ export class Page {
         return goToSignIn(action.inNewTab)
       case 'fresh-copy':
         return this.#run(this.#freshCopy())
-      case 'call-me':
+      case 'set-name':
         return this.#run(this.#setName(action.name))
       default:
         return action satisfies never

@@ -76,17 +76,17 @@ export class RecoveryState {
 
   action(action: Exclude<RecoveryAction, { do: 'keep-on-server' }>): void {
     switch (action.do) {
-      case 'go-on':
+      case 'force-cluster':
         this.#pressedAt = this.#now()
         return void this.#client.forceNewCluster()
-      case 'use-that': {
+      case 'use-conflicting': {
         const conflict = this.#client.conflicts.find(({ id }) => id === action.conflict)
         if (conflict !== undefined) this.#edits.use(conflict.use)
         return void this.#client.decide(action.conflict, conflict !== undefined)
       }
-      case 'fine':
+      case 'dismiss-conflict':
         return void this.#client.decide(action.conflict)
-      case 'seen-back':
+      case 'dismiss-device-back':
         this.#back = null
         this.#noticed = new Set(this.#client.conflicts.map(({ id }) => id))
     }

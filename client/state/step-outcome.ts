@@ -71,7 +71,7 @@ export class StepOutcome {
       case 'unticked':
         return count > 0 ? { ...summary, count } : { is: 'not-unticked' }
       case 'deleted':
-      case 'brought-back':
+      case 'restored':
       case 'sorted':
         return count > 0 ? summary : null
       case 'added':

@@ -11,7 +11,7 @@ import { ownerSession } from './overwritten-text.ts'
 /** If a take needed at least this long to be agreed, a toast confirms it. */
 const LATE_MS = 2_000
 
-type TakeAction = Extract<Action, { do: 'take' | 'give-back' | 'seen-first' }>
+type TakeAction = Extract<Action, { do: 'take' | 'unassign' | 'dismiss-taken-first' }>
 
 interface TakesOptions {
   readonly client: Pick<ListClientApi, 'replica'>
@@ -65,7 +65,7 @@ export class Takes {
 
   action(action: TakeAction): void {
     const { id } = action
-    if (action.do !== 'seen-first') {
+    if (action.do !== 'dismiss-taken-first') {
       if (this.isSupported) this.#options.edits.do({ type: 'take', id, taken: action.do === 'take', from: action.from }, 'take')
       return
     }
@@ -94,7 +94,7 @@ export class Takes {
     this.#holders.delete(command.from)
     const text = this.#itemOf(command.id)?.text
     if (wasWanted && !command.taken && text !== undefined)
-      this.#options.edits.toast({ is: 'given-back', by: this.#options.personOf(session), text })
+      this.#options.edits.toast({ is: 'unassigned', by: this.#options.personOf(session), text })
   }
 
   #itemOf(id: ItemId): { readonly text: string; readonly holder?: CommandId } | undefined {

@@ -154,7 +154,7 @@
   <div class="messages"><MessagesButton isCompact={place === 'window'} onclick={() => showMessages({ list: true })} /></div>
 {/snippet}
 
-<section class="lab {place} {shown}" class:inspecting={selection.subject !== null} aria-label={VIEWER.viewer} bind:this={root}>
+<section class="lab {place} as-{shown}" class:inspecting={selection.subject !== null} aria-label={VIEWER.viewer} bind:this={root}>
   {@render guide?.()}
   <section class="water" aria-label={VIEWER.mesh} bind:offsetHeight={waterHeight}>
     <Background />
@@ -489,7 +489,7 @@
       line-height: 1.5;
     }
     /* The transcript already contains the current sentence. */
-    .window.text .moment {
+    .window.as-text .moment {
       display: none;
     }
     .window .side {

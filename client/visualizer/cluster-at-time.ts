@@ -19,7 +19,7 @@ export function clusterViewAt(frame: ClusterFrame, view: ClusterView, tabOf: (no
   const hasMajority = own === undefined || reachesMajority(frame, own)
   // With two leaders, take the newer one. Without a majority, a stale leader may still consider itself leader.
   const leader = known.find(({ node }) => node.id === leaderIn(frame)?.id)?.tab.id ?? null
-  const health = hasMajority ? (leader === null ? 'choosing' : 'agree') : 'too-few'
+  const health = hasMajority ? (leader === null ? 'electing' : 'healthy') : 'no-majority'
   return { ...view, tabs: known.map(({ tab }) => tab), leader: hasMajority ? leader : null, health }
 }
 

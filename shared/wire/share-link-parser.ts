@@ -6,7 +6,7 @@
 import { formatLink, isSecret } from './share-link.ts'
 import type { ShareLink } from './share-link.ts'
 
-export type LinkRead = { readonly link: ShareLink } | { readonly problem: 'not-a-link' | 'half-a-link' }
+export type LinkRead = { readonly link: ShareLink } | { readonly problem: 'not-a-link' | 'truncated-link' }
 
 const SECRET_LENGTH = 22
 /** Longer texts are not searched for a link. */
@@ -20,13 +20,13 @@ export function readLink(text: string, { host }: { readonly host: string }): Lin
   const plain = decoded(text.slice(0, TEXT_MAX)).replaceAll(INVISIBLE, '').trim()
   const link = afterHash(plain) ?? bareSecret(plain)
   if (link !== null) return { link }
-  return { problem: isTruncated(plain, host) ? 'half-a-link' : 'not-a-link' }
+  return { problem: isTruncated(plain, host) ? 'truncated-link' : 'not-a-link' }
 }
 
 /** True if the user pasted a share link, whole or truncated, as the name of a new list. */
 export function isLinkAsName(name: string, address: { readonly host: string }): boolean {
   const read = readLink(name, address)
-  return 'link' in read ? /#|%23/.test(name) : read.problem === 'half-a-link' && /^\s*[a-z]+:\/\/\S+\s*$/i.test(name)
+  return 'link' in read ? /#|%23/.test(name) : read.problem === 'truncated-link' && /^\s*[a-z]+:\/\/\S+\s*$/i.test(name)
 }
 
 /** Reads the share link in the page's own URL. Null if the URL has no `#`. */

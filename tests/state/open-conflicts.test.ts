@@ -41,6 +41,6 @@ test('G13: the author of a losing edit gets a notice about a conflict that anoth
   expect(noticeOf(stateOf(false))).toBe(null)
   const ofAuthor = stateOf(true)
   expect(noticeOf(ofAuthor)).toMatchObject({ me: true })
-  ofAuthor.action({ do: 'seen-back' })
+  ofAuthor.action({ do: 'dismiss-device-back' })
   expect(noticeOf(ofAuthor)).toBe(null)
 })

@@ -84,7 +84,7 @@ async function open(level: number, ...texts: readonly string[]) {
   }
 }
 
-const leftAlone = (...texts: readonly string[]) => [{ is: 'left-alone', causes: texts.map((text) => ({ text })) }]
+const leftAlone = (...texts: readonly string[]) => [{ is: 'failed', causes: texts.map((text) => ({ text })) }]
 
 describe.each([
   ['C30: checked by the state machine', CONDITION_LEVEL],
@@ -99,7 +99,7 @@ describe.each([
       away().add(null, [{ text: 'Salt', done: false }])
     })
     expect(agreed).toBe('Salt, Milk, ✓Six eggs, Tea')
-    away().toast({ is: 'in-touch-again', agreed: 4, withOthers: true })
+    away().toast({ is: 'reconnected', agreed: 4, withOthers: true })
     expect(away().toasts).toMatchObject(leftAlone('Milk', 'Six eggs'))
     away().undo(null)
     away().undo(null)
@@ -171,7 +171,7 @@ describe.each([
       away().join({ id: id('Bread'), below: 'Bread', to: id('Milk'), ...saw('Milk'), text: 'Milk Bread' })
     })
     expect(agreed).toBe(expected)
-    expect([away().toasts.map(({ is }) => is), away().refused]).toEqual([['left-alone'], []])
+    expect([away().toasts.map(({ is }) => is), away().refused]).toEqual([['failed'], []])
   })
 
   const PARTS = ['Milk', 'and bread'].map((text) => ({ text, done: false }))

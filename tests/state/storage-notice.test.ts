@@ -42,7 +42,7 @@ test('K3: a page that stopped because its profile was cloned offers a reload, wh
   machine.net.refuse('t2', 't1', 'copied')
   await machine.clock.pass(100)
   const [stopped] = noticesOf(inputOf(client))
-  expect(stopped).toEqual({ is: 'stopped', lend: false, mends: true })
+  expect(stopped).toEqual({ is: 'stopped', canRefetch: false, isFixedByReload: true })
   expect(appearanceOf(stopped as ShownNotice).acts).toEqual(['save', 'reload'])
 })
 
@@ -57,13 +57,13 @@ test("a list's creator is asked for a name only once another person connects", a
   const fixture = inputOf(client)
   const asked = (others: readonly Person[], unnamed: Person | null = slate!, device: Tab['device'] = 'phone') => {
     const tabs = others.map((person) => ({ person, mine: person === slate, device, reach: 'up' }) as Tab)
-    return noticesOf({ ...fixture, unnamed, clusterView: { ...fixture.clusterView, tabs } }).filter(({ is }) => is === 'opened')
+    return noticesOf({ ...fixture, unnamed, clusterView: { ...fixture.clusterView, tabs } }).filter(({ is }) => is === 'name-prompt')
   }
   expect(asked([slate!])).toEqual([])
-  expect(asked([slate!, ben!])).toEqual([{ is: 'opened', me: slate, by: ben }])
+  expect(asked([slate!, ben!])).toEqual([{ is: 'name-prompt', me: slate, by: ben }])
   expect(asked([slate!, ben!], slate, 'server'), 'a server that keeps the list').toEqual([])
   expect(asked([slate!, ben!], null)).toEqual([])
-  storeDismissal('opened')
+  storeDismissal('name-prompt')
   expect(asked([slate!, ben!])).toEqual([])
   client.leave()
   vi.unstubAllGlobals()
@@ -75,10 +75,10 @@ test('a second tab of the same browser gets the twin notice instead of the reque
   const tabs = [await ListClient.open(machine.options('t1'), () => {}), await ListClient.open(machine.options('t2'), () => {})]
   const unnamed = { id: 'rose', name: 'Rose', flag: { hue: 'rose', pattern: 'bars' } } as const
   const welcomes = () =>
-    tabs.map((client) => noticesOf({ ...inputOf(client), unnamed }).flatMap(({ is }) => (is === 'opened' || is === 'twin' ? [is] : [])))
-  expect(welcomes()).toEqual([[], ['opened']])
+    tabs.map((client) => noticesOf({ ...inputOf(client), unnamed }).flatMap(({ is }) => (is === 'name-prompt' || is === 'sibling-tab' ? [is] : [])))
+  expect(welcomes()).toEqual([[], ['name-prompt']])
   await machine.clock.pass(2_000)
-  expect(welcomes()).toEqual([['twin'], ['twin']])
+  expect(welcomes()).toEqual([['sibling-tab'], ['sibling-tab']])
   for (const client of tabs) client.leave()
   vi.unstubAllGlobals()
 })

@@ -48,7 +48,7 @@ test('after a lost race for an item, the holder is marked wasFirst until the use
   expect(holder()).toMatchObject({ by: BEN, me: false, wasFirst: true })
   expect(takes.version).not.toBe(before)
   expect(edits.toasts).toEqual([])
-  takes.action({ do: 'seen-first', id: item })
+  takes.action({ do: 'dismiss-taken-first', id: item })
   expect(holder()).toMatchObject({ wasFirst: false })
   expect(holder()).toBe(holder())
 })
@@ -62,7 +62,7 @@ test('a toast reports a give-back only to a user who lost the race for that item
     void client.submit(packCommand({ type: 'take', id: item, taken: false, from: holder()!.take }))
     await machine.clock.pass(500)
     takes.handleApplied(applied.at(-1)!)
-    expect(edits.toasts).toMatchObject(isWanted ? [{ is: 'given-back', by: BEN, text: 'Tent' }] : [])
+    expect(edits.toasts).toMatchObject(isWanted ? [{ is: 'unassigned', by: BEN, text: 'Tent' }] : [])
   }
 })
 

@@ -92,7 +92,7 @@ test("an undo that is refused because the tombstone was evicted offers the item'
   spy.mockRestore()
   await machine.clock.pass(1_000)
   expect(edits.refused.map(({ item }) => item)).toMatchObject([{ text: 'Milk', status: { why: 'gone' } }])
-  edits.again(milk!.id)
+  edits.resubmit(milk!.id)
   expect((await settledTexts()).toSorted()).toEqual(['Milk', 'Tent'])
   expect(edits.refused).toEqual([])
 })

@@ -70,7 +70,7 @@ describe('commands that a closed tab left in an expired session', () => {
     expect(fixture.edits.refused.map(({ item }) => [item.text, item.status])).toEqual([
       ['bread', { is: 'refused', why: 'unknown', by: null }],
     ])
-    fixture.edits.again(`${GONE}.1`)
+    fixture.edits.resubmit(`${GONE}.1`)
     await fixture.machine.clock.pass(500)
     expect([fixture.texts, fixture.edits.refused]).toEqual([['bread', 'milk'], []])
   })
@@ -94,8 +94,8 @@ describe('commands that a closed tab left in an expired session', () => {
       { type: 'check', id, done: true },
       { type: 'rename', name: 'Alps' },
     )
-    expect(fixture.edits.toasts).toMatchObject([{ is: 'unsure', count: 2 }])
-    fixture.edits.again(id)
+    expect(fixture.edits.toasts).toMatchObject([{ is: 'outcome-unknown', count: 2 }])
+    fixture.edits.resubmit(id)
     fixture.edits.sendAgain(fixture.edits.toasts[0]!.id)
     await fixture.machine.clock.pass(500)
     expect(fixture.supervisor.replica.agreed.view()).toMatchObject({ name: 'Alps', items: [{ id, text: 'oat milk', done: true }] })

@@ -270,7 +270,7 @@ describe('other elements', { timeout: TEST_MS }, () => {
     await showConflicts(page, [3])
     expect(await topOf(page, 30)).toBe(place)
     for (const conflict of ['3', 'name']) {
-      await page.evaluate((conflict) => window.fake.action({ do: 'fine', conflict }), conflict)
+      await page.evaluate((conflict) => window.fake.action({ do: 'dismiss-conflict', conflict }), conflict)
       await settled(page)
       expect(await topOf(page, 30)).toBe(place)
     }

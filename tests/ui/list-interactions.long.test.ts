@@ -40,7 +40,7 @@ describe('common list interactions', { timeout: 60_000 }, () => {
     const settled = await text()
     await page.evaluate(() => {
       const screen = window.screens['empty']!() as ListScreen
-      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, health: 'choosing' } } })
+      window.fake.show({ ...screen, view: { ...screen.view, clusterView: { ...screen.view.clusterView, health: 'electing' } } })
       return new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))
     })
     expect(settled).toContain('Only you have this list.')

@@ -46,7 +46,7 @@ function viewOf(inTouch: number, all: number, more: Partial<ClusterView> = {}): 
       log: null,
     }
   })
-  return { tabs, inTouch, leader: 't1', sending: 0, health: 'agree', ...more }
+  return { tabs, inTouch, leader: 't1', sending: 0, health: 'healthy', ...more }
 }
 const statusText = (of: ClusterView, sending = false, choosing = false) => statusParts(of, { sending, choosing }).join('')
 
@@ -65,23 +65,23 @@ describe('UI 6 cluster status texts', () => {
     expect(statusText(viewOf(5, 5))).toBe('5 tabs, all connected')
     expect(statusText(viewOf(1, 1, { health: 'alone' }))).toBe('1 tab, only you so far')
     expect(statusText(viewOf(4, 5))).toBe('4 of 5 tabs connected')
-    expect(statusText(viewOf(2, 5, { health: 'too-few', leader: null }))).toBe('2 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { health: 'no-majority', leader: null }))).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster status reports sending or an election once that has lasted long enough', () => {
     expect(statusText(viewOf(5, 5, { sending: 2 }), true)).toBe('Sending 2 edits')
     expect(statusText(viewOf(5, 5, { sending: 1 }), true)).toBe('Sending 1 edit')
-    expect(statusText(viewOf(5, 5, { health: 'choosing', leader: null }), false, true)).toBe('Electing a leader')
+    expect(statusText(viewOf(5, 5, { health: 'electing', leader: null }), false, true)).toBe('Electing a leader')
   })
 
   test('without a majority, the cluster status shows the tab count even while edits are pending', () => {
-    expect(statusText(viewOf(2, 5, { health: 'too-few', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
+    expect(statusText(viewOf(2, 5, { health: 'no-majority', leader: null, sending: 3 }), true, true)).toBe('2 of 5 tabs connected')
   })
 
   test('the cluster description gives the role, the term and the leader, or the missing majority', () => {
     expect(leadershipText(viewOf(5, 5))).toBe('This tab is a follower in term 7. Ben leads.')
     expect(leadershipText(viewOf(5, 5, { leader: null }))).toBe('This tab is a follower in term 7. No leader is known.')
-    const few = viewOf(2, 5, { health: 'too-few', leader: null })
+    const few = viewOf(2, 5, { health: 'no-majority', leader: null })
     expect(leadershipText(few)).toBe('This tab is a follower in term 7, but too few tabs are connected to agree on anything.')
     const [me, ...others] = few.tabs
     const old = { ...few, tabs: [{ ...me!, role: 'leader' as const }, ...others] }
@@ -90,7 +90,7 @@ describe('UI 6 cluster status texts', () => {
   })
 
   test('without a majority, the cluster status counts only voters if some tabs do not vote', () => {
-    const { tabs, ...few } = viewOf(2, 3, { health: 'too-few', leader: null })
+    const { tabs, ...few } = viewOf(2, 3, { health: 'no-majority', leader: null })
     expect(statusText({ ...few, tabs: tabs.map((tab, i) => ({ ...tab, voter: i !== 1 })) })).toBe('1 of 2 voting tabs connected')
   })
 
@@ -113,20 +113,20 @@ describe('UI 6 cluster status texts', () => {
 })
 
 describe('UI 6 notice and toast texts', () => {
-  const tooFew: Notice = { is: 'too-few', missing: 1, kept: 3, whom: [] }
+  const tooFew: Notice = { is: 'no-majority', missing: 1, kept: 3, whom: [] }
 
   test('when the missing tabs are unknown, the no-majority notice gives their number and says whether edits are stored', () => {
     expect(noticeTexts(tooFew, 0)).toEqual(['Waiting for one more tab', 'Your edits are kept here. Ask the others to open the list.'])
     expect(noticeTexts({ ...tooFew, missing: 2 }, 0)[0]).toBe('Waiting for two more tabs')
     expect(noticeTexts({ ...tooFew, kept: null }, 0)[1]).toContain('lost if you close this tab')
-    for (const is of ['apart', 'no-links'] as const) {
+    for (const is of ['unreachable', 'no-webrtc'] as const) {
       expect(noticeTexts({ is }, 0)[1]).toContain('Your edits are kept here.')
       expect(noticeTexts({ is, unstored: true }, 0)[1]).not.toContain('kept')
     }
   })
 
   test('the read-only notice names the users who must open the list', () => {
-    const whom = (missing: readonly Person[], needed: number) => noticeTexts({ is: 'read-along', missing, needed }, 0)
+    const whom = (missing: readonly Person[], needed: number) => noticeTexts({ is: 'read-only', missing, needed }, 0)
     expect(whom([BEN], 1)).toEqual(['Read-only for now', 'To edit, wait for Ben to open the list.'])
     expect(whom([BEN, BEN], 1)[1]).toBe('To edit, wait for Ben to open the list.')
     expect(whom([BEN, CHI], 2)[1]).toBe('To edit, wait for Ben and Chi to open the list.')
@@ -161,18 +161,18 @@ describe('UI 6 notice and toast texts', () => {
   })
 
   test('only the highest-ranking notice is shown', () => {
-    expect(topNotice([{ is: 'twin' }, tooFew, { is: 'no-room', lacks: 'edits' }])?.is).toBe('no-room')
-    expect(topNotice([{ is: 'twin' }, tooFew])?.is).toBe('too-few')
+    expect(topNotice([{ is: 'sibling-tab' }, tooFew, { is: 'storage-full', lacks: 'edits' }])?.is).toBe('storage-full')
+    expect(topNotice([{ is: 'sibling-tab' }, tooFew])?.is).toBe('no-majority')
     expect(topNotice([])).toBeNull()
   })
 
   test('toasts and refused edits have the expected texts', () => {
     expect(toastText({ id: 1, is: 'deleted', text: 'Sunscreen' })).toBe('Deleted “Sunscreen”')
-    const again = { id: 1, is: 'in-touch-again', agreed: 3 } as const
+    const again = { id: 1, is: 'reconnected', agreed: 3 } as const
     expect(toastText({ ...again, withOthers: true })).toBe('Reconnected. Your 3 edits are agreed')
     expect(toastText({ ...again, withOthers: false })).toBe('Your 3 edits are agreed')
     expect(refusalText('unknown', null)).toBe('May not be agreed')
-    expect(toastText({ id: 1, is: 'unsure', count: 1 })).toBe('1 change of yours may not be agreed')
+    expect(toastText({ id: 1, is: 'outcome-unknown', count: 1 })).toBe('1 change of yours may not be agreed')
     expect(refusalText('deleted', BEN)).toBe('Ben deleted this')
     expect(refusalText('full', null)).toBe('This list is full: 5,000 items at most')
   })

@@ -6,7 +6,7 @@ import { noticesIn } from '../../client/ui/list/notices.ts'
 import type { Notice, View } from '../../client/view.ts'
 
 const ME = { id: 'ana', name: 'Ana' }
-const WAITS: Notice = { is: 'too-few', missing: 1, kept: 1, whom: [] }
+const WAITS: Notice = { is: 'no-majority', missing: 1, kept: 1, whom: [] }
 
 test('a missing voter whose user is unknown is left out of the named missing tabs', () => {
   const voters = [{ id: 'ben', name: 'Ben' }, null].map((person, nth) => ({ node: `n${nth}`, person }))
@@ -17,8 +17,8 @@ test('the no-majority notice is hidden while a new cluster is being forced', () 
   const shown = (isUnderWay: boolean): readonly string[] => {
     const recovery = { copy: null, offer: null, isUnderWay, conflicts: [], back: null }
     // `noticesIn` reads no other part of the view.
-    const view = { list: { at: 'here' }, clusterView: { health: 'choosing', tabs: [] }, notices: [WAITS], recovery } as unknown as View
+    const view = { list: { at: 'here' }, clusterView: { health: 'electing', tabs: [] }, notices: [WAITS], recovery } as unknown as View
     return noticesIn(view).map(({ is }) => is)
   }
-  expect([shown(false), shown(true)]).toEqual([['too-few'], []])
+  expect([shown(false), shown(true)]).toEqual([['no-majority'], []])
 })

@@ -63,7 +63,7 @@ test('the name prompt is hidden while the user types, and dismissed when they ti
   const page = await openPage('state=company', true)
   const question = page.getByRole('status').filter({ hasText: 'Ben is here, too' })
   const answered = () =>
-    page.evaluate(() => window.fake.actions.some((action) => action.do === 'dismiss-notice' && action.notice === 'opened'))
+    page.evaluate(() => window.fake.actions.some((action) => action.do === 'dismiss-notice' && action.notice === 'name-prompt'))
   const box = page.getByRole('combobox', { name: 'Add an item' })
   await box.fill('Matches')
   await frame(page)

@@ -49,14 +49,14 @@ describe('UI 6 forcing a new cluster', { timeout: 60_000 }, () => {
     await wait.waitFor()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
-    await expect.poll(() => actions(page)).toEqual([{ do: 'go-on' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
   })
 
   test.each(['go-on', 'newcomer'])('in state %s, the notice offers to force a new cluster and fits a phone', async (state) => {
     const page = await openPage(`state=${state}`, true)
     await ask(page).tap()
     await question(page).getByRole('button', { name: 'Go on', exact: true }).tap()
-    await expect.poll(() => actions(page)).toEqual([{ do: 'go-on' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'force-cluster' }])
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   })
 
@@ -88,7 +88,7 @@ describe('UI 6 the lost device returns', { timeout: 60_000 }, () => {
     await expect.poll(() => row.getByRole('checkbox').evaluate((box) => box === document.activeElement)).toBe(true)
     await row.getByRole('button', { name: 'Use my version' }).tap()
     await page.getByRole('checkbox', { name: 'Oat milk, barista', exact: true }).waitFor()
-    await expect.poll(() => actions(page)).toEqual([{ do: 'seen-back' }, { do: 'use-that', conflict: '1' }])
+    await expect.poll(() => actions(page)).toEqual([{ do: 'dismiss-device-back' }, { do: 'use-conflicting', conflict: '1' }])
   })
 
   test('every kind of conflict has its own text, and dismissing it leaves the list unchanged', async () => {

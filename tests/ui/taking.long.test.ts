@@ -6,7 +6,7 @@ import { animate, galleryPages } from './gallery-pages.ts'
 const openPage = galleryPages()
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const actions = (page: Page) =>
-  page.evaluate(() => window.fake.actions.filter((action) => action.do === 'take' || action.do === 'give-back'))
+  page.evaluate(() => window.fake.actions.filter((action) => action.do === 'take' || action.do === 'unassign'))
 const take = (id: string, from: string | null = null) => ({ do: 'take', id, from })
 
 /** The item's accessible description (aria-describedby). */
@@ -30,7 +30,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     expect(await places()).toEqual(before)
     await button(page, 'Unassign: Water filter').click()
     await expect.poll(() => described(page, 'Water filter')).not.toContain('You’re on it')
-    await expect.poll(() => actions(page)).toEqual([take('s1.6'), { do: 'give-back', id: 's1.6', from: 'Ana.1' }])
+    await expect.poll(() => actions(page)).toEqual([take('s1.6'), { do: 'unassign', id: 's1.6', from: 'Ana.1' }])
   })
 
   test("T takes or gives back an item, and asks before taking over another user's", async () => {
@@ -39,7 +39,7 @@ describe('UI 5 taking items', { timeout: 60_000 }, () => {
     await page.getByRole('checkbox', { name: 'Camping stove' }).press('t')
     await page.getByRole('checkbox', { name: 'Sleeping bags' }).press('t')
     await page.getByRole('checkbox', { name: 'Tent, the big one' }).press('t')
-    const asked = [take('s1.10'), { do: 'give-back', id: 's1.2', from: 'Ana.1' }]
+    const asked = [take('s1.10'), { do: 'unassign', id: 's1.2', from: 'Ana.1' }]
     await page.getByText('Ben is on “Tent, the big one”').first().waitFor()
     expect(await actions(page)).toEqual(asked)
     await button(page, 'Take over').click()

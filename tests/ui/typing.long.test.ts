@@ -174,8 +174,8 @@ test(
     await expect
       .poll(() => page.evaluate(() => window.fake.actions))
       .toEqual([
-        { do: 'call-me', name: 'Umber' },
-        { do: 'call-me', name: '' },
+        { do: 'set-name', name: 'Umber' },
+        { do: 'set-name', name: '' },
       ])
   },
 )

@@ -21,7 +21,7 @@ const NOW: ClusterView = {
   inTouch: 5,
   leader: 'ben',
   sending: 0,
-  health: 'agree',
+  health: 'healthy',
 }
 
 const viewAt = (frame: ClusterFrame): ClusterView => clusterViewAt(frame, NOW, ({ id }) => NOW.tabs.find((one) => one.id === id) ?? null)

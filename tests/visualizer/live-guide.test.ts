@@ -6,7 +6,7 @@ import type { ClusterView, Tab } from '../../client/view.ts'
 /** A `ClusterView` with one tab per letter of `ids`, seen from tab `me`. */
 function viewOf(ids: string, leader: string | null, me = 'a'): ClusterView {
   const tabs = ids.split('').map((id) => ({ id, me: id === me, reach: 'up' }) as unknown as Tab)
-  return { tabs, inTouch: ids.length, leader, sending: 0, health: 'agree' }
+  return { tabs, inTouch: ids.length, leader, sending: 0, health: 'healthy' }
 }
 
 test("the guide advances from opening tabs, to viewing the cluster, to closing the leader's tab, to done", () => {

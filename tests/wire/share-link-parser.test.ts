@@ -91,7 +91,7 @@ test.each([
   `https://${HOST}/%23AAECAwQ`,
   '#AAECAwQ',
 ])('reports %j as a truncated link', (text) => {
-  expect(read(text)).toBe('half-a-link')
+  expect(read(text)).toBe('truncated-link')
 })
 
 test.each([
@@ -114,7 +114,7 @@ test.each([
 
 test('readAddress considers only the URL fragment', () => {
   const at = (tail: string) => readAddress({ href: `https://${HOST}/${tail}`, host: HOST })
-  expect([at(''), at('#'), at(SECRET)]).toEqual([null, { problem: 'half-a-link' }, null])
+  expect([at(''), at('#'), at(SECRET)]).toEqual([null, { problem: 'truncated-link' }, null])
   expect(at(`#${SECRET})%20see`)).toEqual({ link: { secret: SECRET, page: 'list' } })
 })
 

@@ -34,11 +34,11 @@
   /** Well above WIDE_MAX, so that boats still slide when the "+N" counter appears. */
   const SLIDING_MAX = 16
   const sending = sustained(() => clusterView.sending > 0, 400)
-  const choosing = sustained(() => clusterView.health === 'choosing', 600)
+  const choosing = sustained(() => clusterView.health === 'electing', 600)
 
   let status = $derived(statusOverride ?? clusterStatusText(clusterView, { sending: sending.on, choosing: choosing.on }))
   let pending = $derived(
-    statusOverride === null && !isAlone(clusterView) && (clusterView.health === 'too-few' || sending.on || choosing.on),
+    statusOverride === null && !isAlone(clusterView) && (clusterView.health === 'no-majority' || sending.on || choosing.on),
   )
   let count = $derived(clusterView.tabs.length)
   let drawn: readonly SmallBoat[] = []

@@ -68,7 +68,7 @@ function takeEntries({ id, done, holder }: Item, controls: Controls): readonly M
   if (!controls.canTake || (done && holder?.me !== true)) return []
   const label = holder === undefined ? TAKING.take : holder.me ? TAKING.giveBack : TAKING.takeOver
   const from = holder?.take ?? null
-  return [{ is: 'act', label, keys: 'T', act: () => controls.action({ do: holder?.me === true ? 'give-back' : 'take', id, from }) }]
+  return [{ is: 'act', label, keys: 'T', act: () => controls.action({ do: holder?.me === true ? 'unassign' : 'take', id, from }) }]
 }
 
 function openEntry({ text, href }: WebLink, isOneOfMany: boolean): MenuEntry {
@@ -88,13 +88,13 @@ function otherEntries(id: ItemId, text: string, controls: Controls): readonly Me
 /** Entries for resolving a conflict left by reconciliation. */
 function conflictEntries(conflict: ShownConflict, controls: Controls): readonly MenuEntry[] {
   const [text, use] = conflictTexts(conflict, controls.offline.device)
-  const entry = (label: string, act: 'use-that' | 'fine'): MenuEntry => ({
+  const entry = (label: string, act: 'use-conflicting' | 'dismiss-conflict'): MenuEntry => ({
     is: 'act',
     label,
     act: () => controls.action({ do: act, conflict: conflict.id }),
   })
-  if (use === null) return [entry(`${GENERAL.fine}: ${text}`, 'fine'), { is: 'line' }]
-  return [entry(`${use}: ${text}`, 'use-that'), entry(keepLabel(conflict), 'fine'), { is: 'line' }]
+  if (use === null) return [entry(`${GENERAL.fine}: ${text}`, 'dismiss-conflict'), { is: 'line' }]
+  return [entry(`${use}: ${text}`, 'use-conflicting'), entry(keepLabel(conflict), 'dismiss-conflict'), { is: 'line' }]
 }
 
 interface ListMenuActions {

@@ -191,7 +191,7 @@
       title: GENERAL.pasteTheLink,
       label: GENERAL.pasteTheLink,
       act: GENERAL.open,
-      problem: screen.problem === 'not-a-link' || screen.problem === 'half-a-link' ? problemText(screen.problem) : null,
+      problem: screen.problem === 'not-a-link' || screen.problem === 'truncated-link' ? problemText(screen.problem) : null,
       onkeep: (link) => onaction({ do: 'open', link }),
       onclose,
     }}
@@ -223,7 +223,7 @@
       max: 40,
       onkeep: (entered) => {
         onclose()
-        onaction({ do: 'call-me', name: customName(entered, screen.me.flag) })
+        onaction({ do: 'set-name', name: customName(entered, screen.me.flag) })
       },
       onclose,
     }}

@@ -14,7 +14,7 @@
     {text}
     {use}
     keep={keepLabel(conflict)}
-    onuse={() => controls.action({ do: 'use-that', conflict: conflict.id })}
-    onkeep={() => controls.action({ do: 'fine', conflict: conflict.id })}
+    onuse={() => controls.action({ do: 'use-conflicting', conflict: conflict.id })}
+    onkeep={() => controls.action({ do: 'dismiss-conflict', conflict: conflict.id })}
   />
 {/each}

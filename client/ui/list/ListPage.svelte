@@ -87,7 +87,7 @@
   /** Delayed, because most edits commit sooner and each would make the browser redraw the tab's title and favicon twice. */
   const hasPendingEdits = sustained(() => 'items' in list && controls.index.of(list.items).pending.length > 0, 150)
   let editedItem = $derived(controls.editing?.what === 'item' ? (controls.item(controls.editing.id) ?? null) : null)
-  const choosing = sustained(() => view.clusterView.health === 'choosing', 600)
+  const choosing = sustained(() => view.clusterView.health === 'electing', 600)
   let menu = $state.raw<{ readonly of: 'list' | 'more' | 'settings' | Item; readonly opener: HTMLElement } | null>(null)
   let renaming = $state(false)
   let hasNewLink = $derived(view.replacement?.isNew === true)
@@ -122,7 +122,7 @@
     // A local toast dismisses the view's older toast, unless that one warns of possibly lost edits.
     if (controls.toast === null) return
     const older = untrack(() => toast)
-    if (older !== null && older.is !== 'unsure') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
+    if (older !== null && older.is !== 'outcome-unknown') untrack(() => onaction({ do: 'dismiss-toast', toast: older.id }))
   })
   $effect(() => {
     const text = copy
@@ -152,7 +152,7 @@
   let line = $derived.by((): 'solid' | 'dashed' | 'still' => {
     if (list.at === 'waiting' || list.at === 'reading' || notice?.is === 'replaced' || controls.offline.away !== null) return 'still'
     if (list.at !== 'here') return 'solid'
-    return view.clusterView.health === 'too-few' || choosing.on ? 'dashed' : 'solid'
+    return view.clusterView.health === 'no-majority' || choosing.on ? 'dashed' : 'solid'
   })
   let clusterView = $derived(
     // Omit this tab while joining: the header already draws its boat as the progress indicator.
@@ -163,7 +163,7 @@
 
   /** The name prompt waits while the user is typing, and Share explains the keeper's problems itself. */
   function isDue(one: ShownNotice): boolean {
-    if (one.is === 'opened') return one.by === null || isNotTyping.on
+    if (one.is === 'name-prompt') return one.by === null || isNotTyping.on
     if (one.is === 'keeper-refused') return isProblemUnread && controls.sheet !== 'share'
     return one.is !== 'keeper-lost' || controls.sheet !== 'share'
   }
@@ -305,7 +305,7 @@
         offer={view.recovery?.offer ?? null}
         {onaction}
         byKey={isPanelByKey}
-        ongoon={() => (controls.sheet = 'go-on')}
+        ongoon={() => (controls.sheet = 'force-cluster')}
       />
     {/if}
   </div>

@@ -34,7 +34,7 @@
 
   $effect(() => {
     // There is a leader again, so forcing a new cluster is no longer offered.
-    if (controls.sheet === 'go-on' && !view.recovery?.offer) controls.sheet = null
+    if (controls.sheet === 'force-cluster' && !view.recovery?.offer) controls.sheet = null
     // Another user was first, which the notice says.
     if (controls.sheet === 'replace-link' && view.replacement?.isReplaced === true && !view.replacement.isUnderWay) controls.sheet = null
     // The answer is stored, by this tab or another.
@@ -53,7 +53,7 @@
     {onclose}
   />
 {:else if controls.sheet === 'replace-link'}
-  <ReplaceLinkSheet {view} {onaction} ongoon={() => (controls.sheet = 'go-on')} {onclose} />
+  <ReplaceLinkSheet {view} {onaction} ongoon={() => (controls.sheet = 'force-cluster')} {onclose} />
 {:else if controls.sheet === 'share' || controls.sheet === 'new-link'}
   <ShareSheet
     {name}
@@ -125,7 +125,7 @@
   <Lazy load={parts.bringIn} props={{ what: controls.importSource, items, onadd: add, onclose }} />
 {:else if controls.sheet === 'language'}
   <Lazy load={parts.language} props={{ onclose }} />
-{:else if controls.sheet === 'go-on' && view.recovery?.offer}
+{:else if controls.sheet === 'force-cluster' && view.recovery?.offer}
   {@const [title, text] = forceClusterQuestion(view.recovery.offer)}
   <AskSheet
     {title}
@@ -135,7 +135,7 @@
     isSafe
     onyes={() => {
       controls.sheet = null
-      onaction({ do: 'go-on' })
+      onaction({ do: 'force-cluster' })
     }}
     {onclose}
   />
@@ -148,7 +148,7 @@
     max={40}
     onkeep={(entered) => {
       controls.sheet = null
-      onaction({ do: 'call-me', name: customName(entered, view.me.flag) })
+      onaction({ do: 'set-name', name: customName(entered, view.me.flag) })
     }}
     {onclose}
   />

@@ -64,7 +64,7 @@
     <span class="sign">
       {#if appearance.icon === 'boat'}
         <Boat is="follower" hue="pending" size={22} />
-      {:else if notice.is === 'opened'}
+      {:else if notice.is === 'name-prompt'}
         <Flag flag={notice.me.flag} size={20} />
       {:else if appearance.icon !== 'flag'}
         <Icon name={appearance.icon} size={22} />

@@ -107,7 +107,7 @@ export class Announcer {
 
   #announceQuorumLoss(view: View): void {
     // A tab that is offline with its own copy shows that below the title, and needs no alert.
-    const tooFew = view.clusterView.health === 'too-few' && view.list.at === 'here' && !isAlone(view.clusterView)
+    const tooFew = view.clusterView.health === 'no-majority' && view.list.at === 'here' && !isAlone(view.clusterView)
     if (tooFew && !this.#tooFew) {
       this.assertive = CLUSTER.cutOff(clusterStatusText(view.clusterView, { sending: false, choosing: false }).join(''))
     } else if (!tooFew && this.#tooFew) {

@@ -43,7 +43,7 @@ export type SheetName =
   | 'keys'
   | 'forget'
   | 'name'
-  | 'go-on'
+  | 'force-cluster'
   | 'bring-in'
   | 'save'
   | 'deleted'
@@ -51,7 +51,7 @@ export type SheetName =
   | 'language'
 
 /** The actions of `Controls.action` that add, remove or move rows. The user's own changes are never held back. */
-const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'again', 'send-again', 'delete-done', 'sort'])
+const REORDERING: ReadonlySet<Action['do']> = new Set(['undo', 'redo', 'resubmit', 'send-again', 'delete-done', 'sort'])
 
 export class Controls extends RowEditing {
   readonly announcer = new Announcer()
@@ -236,7 +236,7 @@ export class Controls extends RowEditing {
     if (item === undefined || item.heading || !this.canTake) return
     const { holder, text, done } = item
     const takeFrom = (from: string | null): void => this.dispatch({ do: 'take', id, from })
-    if (holder?.me === true) this.dispatch({ do: 'give-back', id, from: holder.take })
+    if (holder?.me === true) this.dispatch({ do: 'unassign', id, from: holder.take })
     else if (holder !== undefined) this.showToast(heldItemText(holder, text), TAKING.takeOver, () => takeFrom(holder.take))
     else if (!done) takeFrom(null)
   }
@@ -261,7 +261,7 @@ export class Controls extends RowEditing {
   /** Restores a deleted item or an earlier text. Without `text`, the item returns as it was. */
   restore(id: ItemId, text?: string): void {
     this.order.expectOwn()
-    this.dispatch({ do: 'bring-back', id, ...(text !== undefined && { text }) })
+    this.dispatch({ do: 'restore', id, ...(text !== undefined && { text }) })
   }
 
   showHistory(of: ItemId): void {
@@ -304,9 +304,9 @@ export class Controls extends RowEditing {
     return { items: this.items, shown, visible: this.visible, isSibling: (other) => this.done.isSibling(row, other) }
   }
 
-  again(id: ItemId): void {
+  resubmit(id: ItemId): void {
     const ghost = this.ghost.item
-    if (ghost?.id !== id) return this.action({ do: 'again', id })
+    if (ghost?.id !== id) return this.action({ do: 'resubmit', id })
     const after = predecessor(this.order.shown, id)
     this.ghost.drop()
     this.add(after, [{ text: ghost.text, done: false, ...(ghost.heading && { heading: true }) }])

@@ -44,7 +44,7 @@ export class Folds {
     if (action.do === 'add' || action.do === 'paste') {
       for (const { text } of action.items) this.#awaited.texts.add(text)
       for (const { id } of action.untick ?? []) this.#awaited.ids.add(id)
-    } else if (action.do === 'bring-back') {
+    } else if (action.do === 'restore') {
       this.#awaited.ids.add(action.id)
     } else if (action.do === 'convert' && action.heading) {
       this.set(action.id, false)

@@ -38,7 +38,7 @@ export class MissedChanges {
     if (this.changed.size > 0 && 'items' in list) this.#prune(new Set(list.items.map(({ id }) => id)))
     else if (this.activity.length > 0 && now - this.#recordedAt > SEEN_MS) this.activity = []
     if (this.#backAt !== null && now - this.#backAt > CATCH_UP_MS) this.#awaySince = null
-    const isHere = document.visibilityState === 'visible' && (clusterView.health === 'agree' || clusterView.health === 'alone')
+    const isHere = document.visibilityState === 'visible' && (clusterView.health === 'healthy' || clusterView.health === 'alone')
     if (!isHere) {
       this.#awaySince ??= now
       this.#backAt = null

@@ -8,15 +8,15 @@ export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, contr
   // The page dismisses this one itself.
   if (notice.is === 'keeper-refused') return
   if (notice.is === 'keeper-lost') onaction({ do: 'keep-on-server', on: true })
-  else if (notice.is === 'go-on' || notice.is === 'newcomer') controls.sheet = 'go-on'
+  else if (notice.is === 'force-cluster' || notice.is === 'newcomer') controls.sheet = 'force-cluster'
   else if (notice.is === 'old-changes') controls.sheet = 'old-changes'
   else if (notice.is === 'back') {
-    onaction({ do: 'seen-back' })
+    onaction({ do: 'dismiss-device-back' })
     if (act === 'look') showFirstConflict(controls)
   } else if (act === 'who' || act === 'look') onaction({ do: 'panel', open: true })
   else if (act === 'another-tab') open(location.href.replace(/\/\w+$/, ''), '_blank', 'noopener')
   else if (notice.is === 'sign-in') onaction({ do: 'sign-in', inNewTab: notice.unstored === true })
-  else if (act === 'take-along') location.assign('./')
+  else if (act === 'move-lists') location.assign('./')
   // A new tab, because this one may hold edits that are not stored.
   else if (notice.is === 'moved' && act === 'new-address') open(notice.to + location.hash, '_blank', 'noopener')
   else if (act === 'options') controls.sheet = 'share'
@@ -24,17 +24,17 @@ export function handleNoticeAction(notice: ShownNotice, act: NoticeAction, contr
   else if (act === 'by-https') {
     if (notice.is === 'guest' && notice.byHttps !== null) location.assign(notice.byHttps)
     // Open a new tab, because this one may hold the only copy of the list.
-    if (notice.is === 'too-few') open(notice.byHttps, '_blank', 'noopener')
-  } else if (act === 'use-my-name') {
+    if (notice.is === 'no-majority') open(notice.byHttps, '_blank', 'noopener')
+  } else if (act === 'set-name') {
     onaction({ do: 'dismiss-notice', notice: notice.is })
     controls.sheet = 'name'
-  } else if (act === 'got-it' || act === 'fine' || act === 'later') onaction({ do: 'dismiss-notice', notice: notice.is })
-  else if (act === 'reload' || act === 'fresh-copy' || act === 'end-lab') onaction({ do: act })
+  } else if (act === 'got-it' || act === 'ok' || act === 'later') onaction({ do: 'dismiss-notice', notice: notice.is })
+  else if (act === 'reload' || act === 'fresh-copy' || act === 'end-faults') onaction({ do: act })
 }
 
 /** Sends an edit. Also dismisses the name prompt, since a user who starts editing has read it or chosen to ignore it. */
 export function sendEdit(action: Action, notice: ShownNotice | null, onaction: (action: Action) => void): void {
-  if (notice?.is === 'opened' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'opened' })
+  if (notice?.is === 'name-prompt' && action.do !== 'caret') onaction({ do: 'dismiss-notice', notice: 'name-prompt' })
   onaction(action)
 }
 

@@ -18,30 +18,30 @@ const REPLACE_LINK = textsOf('replaceLink')
 const PRIORITY: readonly ShownNotice['is'][] = [
   'replaced',
   'stopped',
-  'no-room',
+  'storage-full',
   'no-storage',
   'too-old',
   'sign-in',
   'moved',
-  'lab',
+  'injected-fault',
   'keeper-lost',
   'keeper-refused',
-  'go-on',
-  'apart',
-  'too-few',
+  'force-cluster',
+  'unreachable',
+  'no-majority',
   'newcomer',
-  'read-along',
+  'read-only',
   'old-changes',
   'back',
   'new-link',
-  'no-links',
+  'no-webrtc',
   'own-tabs',
   'guest',
   'private-window',
-  'no-introductions',
+  'signaling-down',
   'newer',
-  'opened',
-  'twin',
+  'name-prompt',
+  'sibling-tab',
 ]
 
 export function topNotice(notices: readonly ShownNotice[]): ShownNotice | null {
@@ -59,7 +59,7 @@ export function noticesIn(view: View): readonly ShownNotice[] {
   const isOffline = list.at === 'here' && isAlone(clusterView) && keeper === null
   const isSettled = isOffline || recovery?.isUnderWay === true
   // Keep the notice if edits are not stored, because they would be lost with the tab.
-  const remaining = notices.filter((notice) => !(notice.is === 'too-few' && notice.kept !== null && isSettled))
+  const remaining = notices.filter((notice) => !(notice.is === 'no-majority' && notice.kept !== null && isSettled))
   const all = [...keeperNotices(view), ...recoveryNotices(view), ...remaining]
   return all.map((notice) => (keeper !== null && isAboutWaiting(notice) ? { ...notice, keeper } : notice))
 }
@@ -74,7 +74,7 @@ function keeperProblem({ onServer, elsewhere, clusterView }: View): KeeperProble
   return onServer.is === 'stuck' || (onServer.is === 'away' && onServer.isReadOnly !== true) ? onServer.is : null
 }
 
-const isAboutWaiting = ({ is }: ShownNotice): boolean => ['too-few', 'read-along', 'go-on', 'newcomer'].includes(is)
+const isAboutWaiting = ({ is }: ShownNotice): boolean => ['no-majority', 'read-only', 'force-cluster', 'newcomer'].includes(is)
 
 function keeperNotices({ onServer, list, notices }: View): readonly RecoveryNotice[] {
   // The waiting screen shows the keeper's status itself.
@@ -89,7 +89,7 @@ function recoveryNotices({ recovery, list, clusterView }: View): readonly Recove
   const { offer = null, back = null, conflicts = [] } = recovery ?? {}
   const notices: RecoveryNotice[] = []
   if (offer !== null && list.at === 'reading') notices.push({ is: 'newcomer', missing: offer.missing })
-  if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'go-on', missing: offer.missing, kept: clusterView.sending })
+  if (offer?.isDue === true && list.at === 'here') notices.push({ is: 'force-cluster', missing: offer.missing, kept: clusterView.sending })
   if (back !== null) {
     const tabs = clusterView.tabs.filter(({ me, person, reach }) => (back.me ? me : person.id === back.who?.id && reach === 'up'))
     const devices = new Set(tabs.map(({ device }) => device))
@@ -107,21 +107,21 @@ const labels = () => ({
   'fresh-copy': GENERAL.freshCopy,
   reload: GENERAL.reload,
   'sign-in': SIGN_IN.button,
-  'take-along': MOVED.takeAlong,
+  'move-lists': MOVED.takeAlong,
   'new-address': MOVED.go,
   'got-it': GENERAL.gotIt,
   later: GENERAL.later,
   'by-https': GENERAL.openByHttps,
-  'end-lab': GENERAL.endIt,
-  'go-on': null,
-  fine: GENERAL.fine,
-  'use-my-name': GENERAL.useMyName,
+  'end-faults': GENERAL.endIt,
+  'force-cluster': null,
+  ok: GENERAL.fine,
+  'set-name': GENERAL.useMyName,
   look: RECOVERY.look,
   'another-tab': GENERAL.openAnotherTab,
 })
 
 export function labelOf(act: NoticeAction, notice: ShownNotice): string {
-  return labels()[act] ?? forceClusterLabel(notice.is === 'go-on' || notice.is === 'newcomer' ? notice.missing : [])
+  return labels()[act] ?? forceClusterLabel(notice.is === 'force-cluster' || notice.is === 'newcomer' ? notice.missing : [])
 }
 
 type DeviceIcon = 'phone' | 'tablet' | 'computer'
@@ -147,27 +147,27 @@ const APPEARANCES: { readonly [is in ShownNotice['is']]: NoticeAppearance } = {
   'new-link': { tone: 'plain', icon: 'info', acts: ['got-it'] },
   stopped: { tone: 'trouble', icon: 'warning', acts: ['save'] },
   'no-storage': { tone: 'trouble', icon: 'storage', acts: ['save', 'reload'] },
-  'no-room': { tone: 'trouble', icon: 'storage', acts: ['save'] },
+  'storage-full': { tone: 'trouble', icon: 'storage', acts: ['save'] },
   'too-old': { tone: 'plain', icon: 'reload', acts: ['reload'] },
   'sign-in': { tone: 'pending', icon: 'info', acts: ['sign-in'] },
-  moved: { tone: 'plain', icon: 'info', acts: ['later', 'take-along'] },
-  lab: { tone: 'pending', icon: 'info', acts: ['end-lab'] },
+  moved: { tone: 'plain', icon: 'info', acts: ['later', 'move-lists'] },
+  'injected-fault': { tone: 'pending', icon: 'info', acts: ['end-faults'] },
   'keeper-lost': { tone: 'pending', icon: 'warning', acts: ['keep'] },
   'keeper-refused': { tone: 'trouble', icon: 'warning', acts: ['got-it'] },
-  'too-few': { tone: 'pending', icon: 'boat', acts: ['who'] },
-  'read-along': { tone: 'plain', icon: 'info', acts: [] },
-  apart: { tone: 'plain', icon: 'info', acts: [] },
-  'no-links': { tone: 'plain', icon: 'info', acts: ['got-it'] },
-  'go-on': { tone: 'plain', icon: 'info', acts: ['go-on'] },
-  newcomer: { tone: 'plain', icon: 'info', acts: ['go-on'] },
+  'no-majority': { tone: 'pending', icon: 'boat', acts: ['who'] },
+  'read-only': { tone: 'plain', icon: 'info', acts: [] },
+  'unreachable': { tone: 'plain', icon: 'info', acts: [] },
+  'no-webrtc': { tone: 'plain', icon: 'info', acts: ['got-it'] },
+  'force-cluster': { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
+  newcomer: { tone: 'plain', icon: 'info', acts: ['force-cluster'] },
   back: { tone: 'plain', icon: 'info', acts: ['got-it'] },
   guest: { tone: 'plain', icon: 'info', acts: ['got-it'] },
   'private-window': { tone: 'plain', icon: 'info', acts: ['got-it', 'save'] },
-  'no-introductions': { tone: 'plain', icon: 'info', acts: [] },
+  'signaling-down': { tone: 'plain', icon: 'info', acts: [] },
   newer: { tone: 'plain', icon: 'reload', acts: ['later', 'reload'] },
   'own-tabs': { tone: 'plain', icon: 'tabs', acts: [] },
-  twin: { tone: 'plain', icon: 'tabs', acts: ['got-it'] },
-  opened: { tone: 'plain', icon: 'flag', acts: ['fine', 'use-my-name'] },
+  'sibling-tab': { tone: 'plain', icon: 'tabs', acts: ['got-it'] },
+  'name-prompt': { tone: 'plain', icon: 'flag', acts: ['ok', 'set-name'] },
 }
 
 const TUTORIAL_ACTIONS: { readonly [step in PracticeGuideStep['step']]: NoticeAppearance['acts'] } = {
@@ -179,16 +179,16 @@ const TUTORIAL_ACTIONS: { readonly [step in PracticeGuideStep['step']]: NoticeAp
 
 export function appearanceOf(notice: ShownNotice): NoticeAppearance {
   const appearance = APPEARANCES[notice.is]
-  if (notice.is === 'no-room' && notice.lacks !== 'edits')
+  if (notice.is === 'storage-full' && notice.lacks !== 'edits')
     return { ...appearance, acts: notice.lacks === 'copy' ? ['save', 'reload'] : ['reload'] }
-  if (notice.is === 'go-on' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
+  if (notice.is === 'force-cluster' || notice.is === 'newcomer') return { ...appearance, icon: iconOf(notice.missing) }
   if (notice.is === 'back') return { ...appearance, icon: deviceIcon([notice.device]), acts: [notice.conflicts > 0 ? 'look' : 'got-it'] }
   if (notice.is === 'moved' && notice.unstored === true) return { ...appearance, acts: ['later', 'new-address'] }
   if (notice.is === 'own-tabs') return { ...appearance, acts: TUTORIAL_ACTIONS[notice.step] }
   if (notice.is === 'guest' && notice.byHttps !== null) return { ...appearance, acts: ['got-it', 'by-https'] }
-  if (notice.is === 'too-few' && notice.byHttps !== undefined) return { ...appearance, acts: ['who', 'by-https'] }
-  if (notice.is === 'stopped' && notice.mends === true) return { ...appearance, acts: ['save', 'reload'] }
-  return notice.is === 'stopped' && notice.lend ? { ...appearance, acts: ['save', 'fresh-copy'] } : appearance
+  if (notice.is === 'no-majority' && notice.byHttps !== undefined) return { ...appearance, acts: ['who', 'by-https'] }
+  if (notice.is === 'stopped' && notice.isFixedByReload === true) return { ...appearance, acts: ['save', 'reload'] }
+  return notice.is === 'stopped' && notice.canRefetch ? { ...appearance, acts: ['save', 'fresh-copy'] } : appearance
 }
 
 /** Sets `data-notice` on the root element. The CSS avoids `html:has()`, which would repeatedly search the whole page. */

@@ -7,7 +7,7 @@ import type { ClusterView, Person, Tab } from '../../view.ts'
 /** True if other browsers have voters, but only this browser is connected. */
 export function isAlone({ health, tabs }: ClusterView): boolean {
   const here = tabs.filter(({ reach }) => reach === 'up')
-  return health === 'too-few' && here.every(({ mine }) => mine) && here.filter(({ voter }) => voter).length < 2
+  return health === 'no-majority' && here.every(({ mine }) => mine) && here.filter(({ voter }) => voter).length < 2
 }
 
 /** Whether this browser has ever met the tab's user. If not, the user's id is just the tab's id. */

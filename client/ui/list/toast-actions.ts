@@ -25,11 +25,11 @@ function buttonsOf(toast: Toast | StepSummary | FailedStep, id: ToastId, control
   const button = (label: string, action: Action): ToastButton => ({ label, act: () => controls.action(action) })
   const undo = button(GENERAL.undo, { do: 'undo', of: id })
   const { is } = toast
-  if (is === 'unsure') return [button(GENERAL.sendAgain, { do: 'send-again', toast: id })]
+  if (is === 'outcome-unknown') return [button(GENERAL.sendAgain, { do: 'send-again', toast: id })]
   if (is === 'renamed') return [button(ITEM.useMine, { do: 'rename', name: toast.mine })]
-  if (is === 'left-alone') return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
+  if (is === 'failed') return toast.summary === null || toast.of === null ? [] : buttonsOf(toast.summary, toast.of, controls)
   if (is === 'added') return [...duplicateButtons(toast, controls), ...(toast.count > 0 || toast.untick?.length ? [undo] : [])]
-  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'brought-back' || is === 'sorted' ? [undo] : []
+  return is === 'deleted' || is === 'deleted-done' || is === 'unticked' || is === 'restored' || is === 'sorted' ? [undo] : []
 }
 
 /** Offers to add the skipped lines, or else to show the unticked item, which may be off screen. */

@@ -14,9 +14,9 @@ export function clusterStatusText(
   shows: { readonly sending: boolean; readonly choosing: boolean },
 ): readonly [string, string] {
   const all = cluster.tabs.length
-  if (cluster.isConnecting === true && cluster.health === 'too-few') return CLUSTER.connecting(all)
+  if (cluster.isConnecting === true && cluster.health === 'no-majority') return CLUSTER.connecting(all)
   if (isAlone(cluster)) return CLUSTER.onlyYou
-  if (cluster.health === 'too-few' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
+  if (cluster.health === 'no-majority' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
   if (shows.choosing) return [CLUSTER.choosing, '']
   if (shows.sending) return [CLUSTER.sending(cluster.sending), '']
   if (all <= 1) return CLUSTER.oneTab
@@ -50,7 +50,7 @@ export function leadershipText(cluster: ClusterView): string {
 function roleAndLeaderText(cluster: ClusterView): string {
   const me = cluster.tabs.find((tab) => tab.me)
   if (me === undefined || me.term === 0) return CLUSTER.notInYet
-  const isCutOff = cluster.health === 'too-few'
+  const isCutOff = cluster.health === 'no-majority'
   const leader = cluster.tabs.find((tab) => tab.id === cluster.leader)
   const isOver = me.role === 'leader' && leader?.me === false
   const mine = sentences(CLUSTER.thisTab(roleOf(me), me.term, isCutOff), isOver ? CLUSTER.termIsOver : '')

@@ -68,7 +68,7 @@ export function refusalText(why: EditRefusal, by: Person | null, text = ''): str
 export function toastText(toast: Toast): string {
   switch (toast.is) {
     case 'deleted':
-    case 'brought-back':
+    case 'restored':
     case 'deleted-done':
     case 'unticked':
     case 'added':
@@ -78,15 +78,15 @@ export function toastText(toast: Toast): string {
       return phrases(summaryPhrases(toast))
     case 'taken':
       return TAKING.takenNow(isolate(short(toast.text)))
-    case 'given-back':
+    case 'unassigned':
       return releasedText(toast.by, toast.text)
     case 'renamed':
       return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
-    case 'in-touch-again':
+    case 'reconnected':
       return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
-    case 'left-alone':
+    case 'failed':
       return leftAloneText(toast, (why) => refusalText(why, null))
-    case 'unsure':
+    case 'outcome-unknown':
       return TOASTS.unsure(toast.count)
     case 'full':
       return ITEM.isFull(ITEMS_MAX)

@@ -29,42 +29,42 @@ const NOTICES: NoticeFormatters = {
     OLD_CHANGES.title,
     OLD_CHANGES.by(by.every((one) => one !== null) ? listUsers(by) : listNames(by.map(authorName))),
   ],
-  stopped: ({ lend }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, lend ? TEXTS.othersAreFine : '')],
-  'no-room': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
+  stopped: ({ canRefetch }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, canRefetch ? TEXTS.othersAreFine : '')],
+  'storage-full': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
   'too-old': () => TEXTS.tooOld,
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
-  lab: ({ by }) => TEXTS.lab(nameOf({ name: by })),
+  'injected-fault': ({ by }) => TEXTS.lab(nameOf({ name: by })),
   'keeper-lost': ({ problem }) => [SERVER.lacksList, SERVER[problem ?? 'keepAgain']],
   'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
-  'too-few': ({ missing, kept, whom: tabs }) => {
+  'no-majority': ({ missing, kept, whom: tabs }) => {
     const areKnown = tabs.length > 0 && tabs.every(isKnown)
     if (!areKnown) return [TEXTS.waitingForMore(missing), sentences(whereEditsAre(kept === null), TEXTS.askThem)]
     const people = tabs.map(({ person }) => person)
     const edits = kept === null || areServers(people) ? whereEditsAre(kept === null) : TEXTS.keptUntil(kept)
     return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), edits]
   },
-  'read-along': ({ missing, needed }) => [TEXTS.readAlong, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toWrite)(whom(missing, needed))],
+  'read-only': ({ missing, needed }) => [TEXTS.readAlong, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toWrite)(whom(missing, needed))],
   newcomer: ({ missing }) => newcomerTexts(missing),
-  'go-on': ({ missing, kept }, now) => awayTexts(missing, kept, now),
+  'force-cluster': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
-  apart: ({ unstored, iceProblem }) => [
+  'unreachable': ({ unstored, iceProblem }) => [
     GENERAL.apart,
     sentences(iceProblem === undefined ? TEXTS.theLongWay : iceProblemText(iceProblem), whereEditsAre(unstored)),
   ],
-  'no-links': ({ unstored }) => [GENERAL.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
+  'no-webrtc': ({ unstored }) => [GENERAL.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
   guest: () => TEXTS.guest,
   'no-storage': () => TEXTS.noStorage,
   'private-window': () => TEXTS.privateWindow,
-  'no-introductions': ({ others }) => [TEXTS.noIntroductions, TEXTS.goOnAsUsual(others + 1)],
+  'signaling-down': ({ others }) => [TEXTS.noIntroductions, TEXTS.goOnAsUsual(others + 1)],
   newer: () => TEXTS.newer,
   'own-tabs': (notice) => {
     if (notice.step === 'open') return TEXTS.ownTabs.open(notice.more)
     if (notice.step === 'close') return TEXTS.ownTabs.close(notice.isThis)
     return TEXTS.ownTabs[notice.step]
   },
-  twin: () => TEXTS.twin,
-  opened: ({ me, by }) => {
+  'sibling-tab': () => TEXTS.twin,
+  'name-prompt': ({ me, by }) => {
     const [youAreOnIt, calledSo] = TEXTS.opened(isolate(me.name))
     return [by === null ? youAreOnIt : TEXTS.isHereToo(nameOf(by)), calledSo]
   },

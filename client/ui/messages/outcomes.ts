@@ -21,7 +21,7 @@ export function summaryPhrases(summary: StepSummary | FailedStep): readonly stri
   switch (summary.is) {
     case 'deleted':
       return [TOASTS[summary.heading ? 'deletedHeading' : 'deleted'](isolate(short(summary.text)))]
-    case 'brought-back':
+    case 'restored':
       return [TOASTS.broughtBack(isolate(short(summary.text)))]
     case 'deleted-done':
       return [TOASTS.deletedDone(summary.count)]
@@ -57,7 +57,7 @@ function addedPhrases({ count, untick = [], skipped = [], repeated = [] }: AddSu
 
 /** `limitText` explains a refusal that no person caused. */
 export function leftAloneText(
-  { summary, causes }: Extract<Toast, { is: 'left-alone' }>,
+  { summary, causes }: Extract<Toast, { is: 'failed' }>,
   limitText: (why: 'full' | 'too-long') => string,
 ): string {
   const causeText = (cause: LeftItem): string => {

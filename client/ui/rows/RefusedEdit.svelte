@@ -11,7 +11,7 @@
   let remedy = $derived.by((): { readonly label: string; readonly act: () => void } | null => {
     if (status.why === 'too-long') return { label: GENERAL.edit, act: () => controls.edit(item.id) }
     if (status.why === 'full') return null
-    return { label: status.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.again(item.id) }
+    return { label: status.why === 'unknown' ? GENERAL.sendAgain : GENERAL.addAgain, act: () => controls.resubmit(item.id) }
   })
 </script>
 

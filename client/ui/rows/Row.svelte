@@ -172,7 +172,7 @@
         {#if item.holder?.wasFirst === true}
           <ConflictActions
             text={takenFirstText(item.holder, item.text)}
-            onkeep={() => controls.action({ do: 'seen-first', id: item.id })}
+            onkeep={() => controls.action({ do: 'dismiss-taken-first', id: item.id })}
           />
         {/if}
         {#if conflicts !== undefined}<Conflicts {conflicts} {controls} />{/if}

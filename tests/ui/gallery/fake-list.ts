@@ -68,9 +68,9 @@ export class FakeList {
         return this.#editItem(action.id, (item) => ({ ...item, done: action.done }))
       case 'take':
         return this.#editItem(action.id, (item) => ({ ...item, holder: heldBy(this.#list.view.me, true) }))
-      case 'give-back':
+      case 'unassign':
         return this.#editItem(action.id, withoutHolder)
-      case 'seen-first':
+      case 'dismiss-taken-first':
         return this.#set({
           items: this.#items.map((item) => (item.holder ? { ...item, holder: { ...item.holder, wasFirst: false } } : item)),
         })
@@ -80,25 +80,25 @@ export class FakeList {
         return this.#editItem(action.id, (item) => converted(item, action.heading))
       case 'delete':
         return this.#delete(action.id)
-      case 'bring-back': {
+      case 'restore': {
         const { text } = action
         if (text !== undefined && this.#items.some(({ id }) => id === action.id))
           return this.#editItem(action.id, (item) => ({ ...item, text }))
         return this.#add(null, [{ text: text ?? this.#list.view.deleted().find(({ id }) => id === action.id)!.text, done: false }])
       }
-      case 'again':
+      case 'resubmit':
       case 'dismiss':
         return this.#editItem(action.id, (item) => ({ ...item, status: AGREED }))
       case 'use-other':
         return this.#editItem(action.id, ({ other, ...item }) => ({ ...item, text: other!.text, revision: item.revision + 1 }))
       case 'keep-this':
         return this.#set({ items: this.#items.map(({ other, ...item }) => (item.id === action.id || !other ? item : { ...item, other })) })
-      case 'go-on':
+      case 'force-cluster':
         return this.#view({ recovery: null, clusterView: clusterOfOne() })
-      case 'seen-back':
+      case 'dismiss-device-back':
         return this.#updateRecovery({ back: null })
-      case 'use-that':
-      case 'fine':
+      case 'use-conflicting':
+      case 'dismiss-conflict':
         return this.#resolveConflict(action)
       case 'rename':
         return this.#set({ name: action.name })
@@ -120,8 +120,8 @@ export class FakeList {
         return this.#schedulePublish()
       case 'keep-on-server':
         return this.#view({ onServer: { is: action.on ? 'on' : 'off', problem: null } })
-      case 'end-lab':
-        return this.#view({ notices: this.#list.view.notices.filter(({ is }) => is !== 'lab') })
+      case 'end-faults':
+        return this.#view({ notices: this.#list.view.notices.filter(({ is }) => is !== 'injected-fault') })
       case 'sort':
       case 'clear-suggestions':
       case 'forget':
@@ -135,7 +135,7 @@ export class FakeList {
       case 'own-link':
       case 'answer-old-changes':
       case 'open-new-link':
-      case 'call-me':
+      case 'set-name':
     }
   }
 
@@ -231,11 +231,11 @@ export class FakeList {
     if (recovery !== null) this.#view({ recovery: { ...recovery, ...change } })
   }
 
-  #resolveConflict({ do: act, conflict: id }: Extract<Action, { do: 'use-that' | 'fine' }>): void {
+  #resolveConflict({ do: act, conflict: id }: Extract<Action, { do: 'use-conflicting' | 'dismiss-conflict' }>): void {
     const conflicts = this.#list.view.recovery?.conflicts ?? []
     const conflict = conflicts.find((one) => one.id === id)
     this.#updateRecovery({ conflicts: conflicts.filter((one) => one !== conflict) })
-    if (act === 'fine' || conflict === undefined) return
+    if (act === 'dismiss-conflict' || conflict === undefined) return
     if (conflict.is === 'name') this.#set({ name: conflict.had })
     if (conflict.is === 'text') this.#editItem(conflict.item, (item) => ({ ...item, text: conflict.had, revision: item.revision + 1 }))
     if (conflict.is === 'done') this.#editItem(conflict.item, (item) => ({ ...item, done: conflict.had }))

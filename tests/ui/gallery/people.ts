@@ -43,7 +43,7 @@ export function clusterOfFive(lost = 0): ClusterView {
       ...(away ? { term: null, log: null } : {}),
     })
   })
-  return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, health: lost < 3 ? 'agree' : 'too-few' }
+  return { tabs, inTouch: tabs.length - lost, leader: lost < 3 ? tabs[2]!.id : null, sending: 0, health: lost < 3 ? 'healthy' : 'no-majority' }
 }
 
 export function clusterOfOne(): ClusterView {

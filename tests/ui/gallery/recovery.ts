@@ -22,7 +22,7 @@ const here = (items: readonly Item[]) => ({ at: 'here', name: 'Saturday market',
 /** Ben's phone is not connected. */
 function apart(days: number): ClusterView {
   const lost = tab('b3f9q', BEN, { device: 'phone', reach: 'lost', lastHere: Date.now() - days * DAY_MS, term: null, log: null })
-  return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, health: 'too-few' }
+  return { tabs: [tab('a3f9q', ANA, { me: true }), lost], inTouch: 1, leader: null, sending: 2, health: 'no-majority' }
 }
 
 /** The phone was last connected `days` ago. */
@@ -32,7 +32,7 @@ function apartFor(days: number, isDue = false): RecoveryView {
 }
 
 function alone(days: number, isDue = false, panel = false): ListScreen {
-  const waits: Notice = { is: 'too-few', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
+  const waits: Notice = { is: 'no-majority', missing: 1, kept: 2, whom: apart(days).tabs.slice(1) }
   return list({ list: here(waiting(days)), clusterView: apart(days), recovery: apartFor(days, isDue), notices: [waits] }, panel)
 }
 
@@ -44,7 +44,7 @@ function back(isOwn: boolean, conflicts: readonly ShownConflict[] = []): ListScr
   return list({
     me: isOwn ? BEN : ANA,
     list: here([...market().map((item, i) => (i === 0 ? { ...item, done: true } : item)), ...added]),
-    clusterView: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, health: 'agree' },
+    clusterView: { tabs, inTouch: 2, leader: 'a3f9q', sending: 0, health: 'healthy' },
     recovery: { ...TOGETHER, back: { who: BEN, me: isOwn, changes: 3 }, conflicts },
   })
 }
@@ -54,8 +54,8 @@ function newcomer(): ListScreen {
   return list({
     me: ROSE,
     list: { at: 'reading', from: ANA, asOf: Date.now() - DAY_MS, name: 'Saturday market', items: market() },
-    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, health: 'too-few' },
-    notices: [{ is: 'read-along', missing: [BEN], needed: 1 }],
+    clusterView: { tabs, inTouch: 2, leader: null, sending: 0, health: 'no-majority' },
+    notices: [{ is: 'read-only', missing: [BEN], needed: 1 }],
     recovery: apartFor(1, true),
     can: { edit: false, take: false, sections: false, undo: null, redo: null },
   })

@@ -139,7 +139,7 @@ const HISTORIES = {
 
 const readOnly = { can: { edit: false, take: false, sections: false, undo: null, redo: null } } as const
 const here = (all: readonly Item[], name = 'Island weekend') => ({ at: 'here', name, items: all }) as const
-const waits: Notice = { is: 'too-few', missing: 1, kept: 3, whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
+const waits: Notice = { is: 'no-majority', missing: 1, kept: 3, whom: clusterOfFive(3).tabs.filter(({ reach }) => reach === 'lost') }
 const nobody = { ...clusterOfOne(), tabs: [...clusterOfOne().tabs, tab('z1', BEN, { reach: 'lost' })] }
 
 function summary(name: string, count: number, more: Partial<ListSummary>): ListSummary {
@@ -236,14 +236,14 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
         items().map((item, i) => (i === 0 || i === 5 ? { ...item, other: { text: 'Tent for six', by: i === 0 ? CHI : null } } : item)),
       ),
     }),
-  unknown: () => list({ list: here(items({ 5: refused('unknown') })), toasts: [{ id: 1, is: 'unsure', count: 2 }] }),
+  unknown: () => list({ list: here(items({ 5: refused('unknown') })), toasts: [{ id: 1, is: 'outcome-unknown', count: 2 }] }),
   'no-majority': () =>
     list({
       list: here(items({ 2: pending(2), 7: pending(1), 9: pending(2) })),
       clusterView: { ...clusterOfFive(3), sending: 3 },
       notices: [waits],
     }),
-  choosing: () => list({ clusterView: { ...clusterOfFive(1), leader: null, health: 'choosing' } }),
+  choosing: () => list({ clusterView: { ...clusterOfFive(1), leader: null, health: 'electing' } }),
   sending: () => list({ clusterView: { ...clusterOfFive(), sending: 2 }, list: here(items({ 7: pending(1) })) }),
   fourteen: () =>
     list({
@@ -258,21 +258,21 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
     return list({ clusterView: { ...clusterOfFive(), tabs, inTouch: tabs.length } })
   },
   'front-class': () => front([summary('Class trip', 12, { others: PUPILS, boats: [boat('1', ANA, true)] })]),
-  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), health: 'choosing', leader: null }, ...readOnly }),
+  looking: () => list({ list: { at: 'looking' }, clusterView: { ...clusterOfOne(), health: 'electing', leader: null }, ...readOnly }),
   waiting: () =>
-    list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
+    list({ list: { at: 'waiting', why: 'nobody' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
   copying: () => list({ list: { at: 'copying', from: BEN, share: 0.93, name: 'Island weekend', items: items().slice(0, 8) }, ...readOnly }),
   apart: () =>
-    list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
+    list({ list: { at: 'waiting', why: 'networks' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
   'no-server': () =>
-    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
+    list({ list: { at: 'waiting', why: 'server' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
   'no-links': () =>
-    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, health: 'choosing', leader: null }, ...readOnly }),
-  'apart-here': notice({ is: 'apart' }),
+    list({ list: { at: 'waiting', why: 'browser' }, clusterView: { ...nobody, health: 'electing', leader: null }, ...readOnly }),
+  'apart-here': notice({ is: 'unreachable' }),
   reading: () =>
     list({
       list: { at: 'reading', from: BEN, asOf: Date.now() - 86_400_000, name: 'Island weekend', items: items() },
-      notices: [{ is: 'read-along', missing: [CHI], needed: 1 }],
+      notices: [{ is: 'read-only', missing: [CHI], needed: 1 }],
       ...readOnly,
     }),
   /** Ben uses the list, too, but never at the same time. */
@@ -280,7 +280,7 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
   empty: () => list({ list: here([], 'Game night'), clusterView: clusterOfOne() }),
   'empty-together': () => list({ list: here([], 'Game night') }),
   stopped: () =>
-    list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', lend: true }], ...readOnly }),
+    list({ list: { at: 'stopped', name: 'Island weekend', items: items() }, notices: [{ is: 'stopped', canRefetch: true }], ...readOnly }),
   'was-first': () =>
     list({ list: here(items().map((item, at) => (at === 5 ? { ...item, holder: heldBy(DOV, false, { wasFirst: true }) } : item))) }),
   'taken-now': () => list({ toasts: [{ id: 1, is: 'taken', text: 'Tent, the big one' }] }),
@@ -289,17 +289,17 @@ export const SCREENS: { readonly [name: string]: () => Screen } = {
       notices: [{ is: 'old-changes', by: [BEN, DOV] }],
       replacement: { isReplaced: false, obstacle: null, isUnderWay: false, problem: null, isNew: false, oldChanges: OLD_CHANGES },
     }),
-  'no-room': notice({ is: 'no-room', lacks: 'edits' }),
+  'no-room': notice({ is: 'storage-full', lacks: 'edits' }),
   'too-old': notice({ is: 'too-old' }),
   guest: notice({ is: 'guest', byHttps: 'https://anas-laptop.local:3443/' }),
   'guest-waits': notice({ ...waits, kept: null, byHttps: 'https://anas-laptop.local:3443/' }),
   private: notice({ is: 'private-window' }),
-  introductions: notice({ is: 'no-introductions', others: 4 }),
-  twin: notice({ is: 'twin' }),
+  introductions: notice({ is: 'signaling-down', others: 4 }),
+  twin: notice({ is: 'sibling-tab' }),
   'own-tabs': notice({ is: 'own-tabs', step: 'open', more: 4 }),
   'own-tabs-done': notice({ is: 'own-tabs', step: 'done' }),
-  opened: notice({ is: 'opened', me: ROSE, by: null }),
-  company: notice({ is: 'opened', me: ROSE, by: BEN }),
+  opened: notice({ is: 'name-prompt', me: ROSE, by: null }),
+  company: notice({ is: 'name-prompt', me: ROSE, by: BEN }),
   deleted: () => list({ toasts: [{ id: 1, is: 'deleted', text: 'Sunscreen' }] }),
   renamed: () => list({ toasts: [{ id: 1, is: 'renamed', by: BEN, mine: 'Island days' }] }),
   cluster: () => list({ list: here(items({ 7: pending(1) })) }, true),
