@@ -79,7 +79,7 @@ export interface View {
   readonly list: ListView
   readonly me: Person
   readonly clusterView: ClusterView
-  /** All current notices, in any order. The page shows the most important one (`foremost` in notices.ts). */
+  /** All current notices, in any order. The page shows the most important one (`topNotice` in notices.ts). */
   readonly notices: readonly Notice[]
   /** How many tabs store an item's newest agreed change. Null if unknown. Computed on demand. */
   readonly stored: (item: ItemId) => Stored | null

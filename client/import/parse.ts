@@ -21,7 +21,7 @@ import { headingOf } from './sections.ts'
 import { hasNamedColumns, rowsOf, tableOf, type Table } from './table.ts'
 import { orgToMarkdown, convertTodoTxt } from './task-texts.ts'
 
-const IN_AND_OUT = textsOf('inAndOut')
+const IMPORT_EXPORT = textsOf('importExport')
 
 /** `unknown`: a machine-readable format in which no list was found. */
 export type FileContent =
@@ -72,7 +72,7 @@ export function listsIn(file: string, text: string): readonly (ListCopy & Pick<I
       ? []
       : [
           {
-            name: truncateToFit(cleanLine(name || listNameFromFile(file)), NAME_MAX) || IN_AND_OUT.file,
+            name: truncateToFit(cleanLine(name || listNameFromFile(file)), NAME_MAX) || IMPORT_EXPORT.file,
             items,
             ...(uncertain === true && { uncertain }),
           },

@@ -20,7 +20,7 @@ import { guessTicks } from './table-ticks.ts'
 import { hasDoubtfulTotal, isTotalRow, totalsIn } from './table-totals.ts'
 import { asLines, type ImportedLine, type ReportUnread } from './types.ts'
 
-const IN_AND_OUT = textsOf('inAndOut')
+const IMPORT_EXPORT = textsOf('importExport')
 
 export interface Table {
   /** Names of the non-empty columns. */
@@ -130,7 +130,7 @@ export function tableOf(source: Rows, report: ReportUnread = () => {}): Table | 
   for (const row of discarded) report({ name: row[items?.likely.index ?? 0] ?? '', why: 'deleted' })
   if (items === null) return null
   const shown = others.filter(({ cells }) => cells.length > 0)
-  const label = ({ name, index }: TableColumn): string => name || IN_AND_OUT.columnNumber(index + 1)
+  const label = ({ name, index }: TableColumn): string => name || IMPORT_EXPORT.columnNumber(index + 1)
   const likelyBoxes = ticks.likely === null ? null : ticks.candidates.indexOf(ticks.likely)
   const sections = guessSections(shown.filter((column) => column !== items.likely))
   const hasItemHeader = ['item', 'kind'].includes(roleOf(items.likely.name))

@@ -8,7 +8,7 @@ import { characters } from './graphemes.ts'
 import { HEADING_MARK, quoteHeading, readHeading } from './heading.ts'
 import { textsOf } from '../i18n/language.svelte.ts'
 
-const IN_AND_OUT = textsOf('inAndOut')
+const IMPORT_EXPORT = textsOf('importExport')
 
 /** A spreadsheet would evaluate a line that starts like this as a formula. */
 export const FORMULA = /^[=+\-@\t]/
@@ -32,7 +32,7 @@ export function asTitle(name: string): string {
 
 /** Formats several lists in one text. An empty list gets an empty checkbox, so that its name is recognized on import. */
 export function asTexts(lists: readonly ListCopy[]): string {
-  return lists.map(({ name, items }) => asText(cleanLine(name) || IN_AND_OUT.file, items.length === 0 ? [EMPTY_ITEM] : items)).join('\n')
+  return lists.map(({ name, items }) => asText(cleanLine(name) || IMPORT_EXPORT.file, items.length === 0 ? [EMPTY_ITEM] : items)).join('\n')
 }
 
 /** Formats each item, and puts a blank line between an item and the next heading. */
@@ -110,5 +110,5 @@ export function fileNameOf(name: string, ending: FileEnding = '.txt'): string {
     if (new TextEncoder().encode(stem + character).length > NAME_BYTES - ending.length) break
     stem += character
   }
-  return `${stem.replace(/[\s.]+$/, '') || IN_AND_OUT.file}${ending}`
+  return `${stem.replace(/[\s.]+$/, '') || IMPORT_EXPORT.file}${ending}`
 }

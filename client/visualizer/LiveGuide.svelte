@@ -39,7 +39,7 @@
     <button type="button" class="button line small" onclick={onsave}>{REAL.save}</button>
   </div>
   <footer>
-    <p>{isPractice ? REAL.obeyed : REAL.notHere}</p>
+    <p>{isPractice ? REAL.practiceListHelp : REAL.practiceOnly}</p>
     {#if !isPractice}
       <div class="acts">
         <a class="button line small" href="#practice">{REAL.practice}</a>

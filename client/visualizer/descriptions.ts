@@ -81,7 +81,7 @@ function withDetail(node: DrawnNode, detail: string | null): string {
 /** The detail after a node's role. Null if the node is down or paused, or only waiting for its election timer. */
 function detailOf(node: DrawnNode, { nodes, faults }: ClusterFrame, nameOf: (id: NodeId) => string): string | null {
   if (node.state !== 'up') return null
-  if (node.role === 'pre-candidate') return STATUS.asks(node.term + 1)
+  if (node.role === 'pre-candidate') return STATUS.preVote(node.term + 1)
   if (node.role !== 'follower') return STATUS.term(node.term)
   if (roleOf(node) === 'learner') return STATUS.noVote
   const asked = nodes.find(({ id }) => id === node.votedFor)
@@ -144,13 +144,13 @@ export function describeOpening(frame: ClusterFrame, name: (id: NodeId) => strin
 /** The legend label for a message kind. Empty for vote messages, which `votesLegend` covers. */
 export function messageLabel(is: MessageKind): string {
   if (is === 'snapshot') return NARRATION.snapshot.label
-  const labels = { beat: LEGEND.beat, entries: LEGEND.entries, stored: LEGEND.answer, edit: LEGEND.edit, other: LEGEND.other }
+  const labels = { beat: LEGEND.heartbeat, entries: LEGEND.entries, stored: LEGEND.response, edit: LEGEND.edit, other: LEGEND.other }
   return is === 'ballot' || is === 'granted' || is === 'refused' ? '' : labels[is]
 }
 
 /** Legend labels for vote messages. A pre-vote gets different labels, because it promises nothing. Null if no node is campaigning. */
 export function votesLegend({ nodes }: ClusterFrame): { readonly asks: string; readonly yes: string; readonly no: string } | null {
   const roles = nodes.filter(({ state }) => state === 'up').map(({ role }) => role)
-  if (roles.includes('candidate')) return { asks: LEGEND.asks, yes: LEGEND.gives, no: LEGEND.refuses }
-  return roles.includes('pre-candidate') ? { asks: LEGEND.couldWin, yes: LEGEND.yes, no: LEGEND.no } : null
+  if (roles.includes('candidate')) return { asks: LEGEND.voteRequest, yes: LEGEND.granted, no: LEGEND.denied }
+  return roles.includes('pre-candidate') ? { asks: LEGEND.preVoteRequest, yes: LEGEND.yes, no: LEGEND.no } : null
 }

@@ -43,18 +43,18 @@ export function toolsFor(
         : { sign: 'pause', label: TOOLS.pause, actions: each(up, 'pause') },
       {
         sign: 'slow',
-        label: areSlow ? TOOLS.quick : TOOLS.slow,
+        label: areSlow ? TOOLS.normalSpeed : TOOLS.slow,
         actions: ids.map((node) => ({ do: 'slow', node, by: areSlow ? 0 : SLOW_MS })),
       },
       away.length > 0
-        ? { sign: 'open', label: TOOLS.open, actions: each(away, 'open') }
+        ? { sign: 'open', label: TOOLS.restart, actions: each(away, 'open') }
         : { sign: 'crash', label: TOOLS.crash, actions: each(running, 'crash') },
       { sign: 'leave', label: TOOLS.leave, actions: each(running, 'leave') },
       { sign: 'plus', label: TOOLS.add, actions: up.map((node, nth) => ({ do: 'add', node, text: freshItem(frame, nth) })) },
     ],
     ofAll: [
-      { sign: 'lose', label: losing ? TOOLS.loseNone : TOOLS.lose, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
-      { sign: 'mend', label: TOOLS.mend, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
+      { sign: 'lose', label: losing ? TOOLS.stopDropping : TOOLS.dropMessages, actions: [{ do: 'lose', share: losing ? 0 : LOSS }] },
+      { sign: 'mend', label: TOOLS.repairAll, actions: faults.length > 0 ? [{ do: 'mend' }] : [] },
     ],
   }
 }

@@ -90,7 +90,7 @@ test('when the old address redirects, its cached page copies the lists to the ne
     gate.answer = (request, response) => void response.writeHead(301, { location: scenario.url + request.url!.slice(1) }).end()
     scenario.allowHost(scenario.url)
     await page.reload()
-    await page.getByRole('button', { name: en.moved.takeAlong }).click()
+    await page.getByRole('button', { name: en.moved.moveLists }).click()
 
     await (await copyAndOpen(scenario, tab, scenario.url, 'Own')).row('Tent').waitFor()
     const [opened] = await Promise.all([
@@ -108,6 +108,6 @@ test('with MOVED_TO, the page at the old address offers to copy its lists to the
     const old = await serveKeeper({ MOVED_TO: scenario.url })
     onTestFinished(() => old.close())
     const tab = await createList(scenario, old.url, 'Announced')
-    await tab.page.getByRole('button', { name: en.moved.takeAlong }).click()
+    await tab.page.getByRole('button', { name: en.moved.moveLists }).click()
     await (await copyAndOpen(scenario, tab, scenario.url, 'Announced')).row('Tent').waitFor()
   }))

@@ -27,7 +27,7 @@ test.each(['list', 'front'])('the preview on the %s page announces each tick, an
   const page = await openPage(`state=${state}`)
   await dropOrPaste(page, 'drop', FOOD, 'Food.csv')
   expect([await announcedAs(page, 'Done'), await announcedAs(page, 'Not done')]).toEqual([['Oats'], ['Rye']])
-  const warning = sheetOf(page).getByRole('status').getByText(en.inAndOut.uncertain)
+  const warning = sheetOf(page).getByRole('status').getByText(en.importExport.uncertain)
   expect(await warning.count()).toBe(0)
   await sheetOf(page)
     .locator('input[type=file]')
@@ -84,6 +84,6 @@ test('the preview names what it did not read, until another file is chosen', asy
   await note.getByText('Scan 4.pdf').waitFor()
   const cutOff = { name: 'Van.docx', mimeType: 'application/zip', buffer: Buffer.from(document.subarray(0, -30)) }
   await sheetOf(page).locator('input[type=file]').setInputFiles(cutOff)
-  await page.getByRole('alert').getByText(en.unread.damaged).waitFor()
+  await page.getByRole('alert').getByText(en.importFailures.damaged).waitFor()
   expect(await note.count()).toBe(0)
 })

@@ -48,17 +48,17 @@ describe.each(OTHERS)('%s', (code, texts) => {
   test("each button's accessible name contains its visible label", () => {
     const { allDone, deleted, general, items, taking } = texts
     const pairs = [
-      [allDone.hide, allDone.hideSo(4)],
-      [allDone.show, allDone.showSo(4)],
-      [allDone.untick, allDone.untickSo(4)],
-      [allDone.delete, allDone.deleteSo(4)],
-      [deleted.back, deleted.bringBack('Rope')],
+      [allDone.hide, allDone.hideCount(4)],
+      [allDone.show, allDone.showCount(4)],
+      [allDone.untick, allDone.untickCount(4)],
+      [allDone.delete, allDone.deleteCount(4)],
+      [deleted.restore, deleted.restoreOf('Rope')],
       [general.tick, items.tick('Rope')],
       [general.untick, items.untick('Rope')],
       [general.delete, items.delete('Rope')],
       [taking.take, taking.takeOf('Rope')],
       [taking.takeIt, taking.takeItOf('Rope')],
-      [taking.giveBack, taking.giveBackOf('Rope')],
+      [taking.unassign, taking.unassignOf('Rope')],
     ] as const
     expect(pairs.filter(([text, name]) => !name.toLowerCase().includes(text.toLowerCase()))).toEqual([])
   })

@@ -71,7 +71,7 @@ describe('the copied share link', () => {
   test.each(Object.entries({ ar, de, en, es, fr, ja }))(
     'in language %s, a link copied with instructions for the certificate warning still parses when pasted',
     (code, { general }) => {
-      const message = `${home}\n${general.pressToOpen}`
+      const message = `${home}\n${general.certificateWarningInMessage}`
       if (code === 'en') expect(linkMessage(home)).toBe(message)
       expect(message.split('\n')).toHaveLength(2)
       // Address bars remove line breaks, or replace them by spaces.

@@ -111,7 +111,7 @@
       <button
         type="button"
         class="button square"
-        aria-label={GENERAL.wholeWindow}
+        aria-label={GENERAL.fullWindow}
         onclick={() => onaction({ do: 'panel', open: true, whole: true })}
       >
         <Icon name="expand" />

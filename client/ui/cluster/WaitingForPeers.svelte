@@ -27,9 +27,9 @@
 
   const REASONS: { readonly [why in WaitReason]: readonly [string, string] } = $derived({
     nobody: [GENERAL.waiting, GENERAL.waitingMore],
-    networks: [GENERAL.apart, sentences(iceProblem === null ? GENERAL.apartHelp : iceProblemText(iceProblem), GENERAL.apartMore)],
+    networks: [GENERAL.unreachable, sentences(iceProblem === null ? GENERAL.unreachableHelp : iceProblemText(iceProblem), GENERAL.unreachableMore)],
     older: [GENERAL.older, GENERAL.olderMore],
-    browser: [GENERAL.noLinks, GENERAL.noLinksMore],
+    browser: [GENERAL.noWebRtc, GENERAL.noWebRtcMore],
     server: [GENERAL.noServer, GENERAL.noServerMore],
     full: [GENERAL.full, GENERAL.fullMore],
     replaced: [REPLACE_LINK.replaced, REPLACE_LINK.ask],

@@ -17,7 +17,7 @@
 <Sheet title={GENERAL.language} {onclose}>
   <fieldset>
     <legend class="hide">{GENERAL.language}</legend>
-    <label>{@render option('browser', GENERAL.asTheBrowser)}</label>
+    <label>{@render option('browser', GENERAL.browserDefault)}</label>
     {#each codes as code (code)}
       <label lang={code} translate="no">{@render option(code, LANGUAGES[code])}</label>
     {/each}

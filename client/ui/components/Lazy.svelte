@@ -24,7 +24,7 @@
 {:catch}
   {@render children?.()}
   <p role="alert">
-    {GENERAL.partIsGone} <button type="button" class="button line small" onclick={() => location.reload()}>{GENERAL.reload}</button>
+    {GENERAL.partNotLoaded} <button type="button" class="button line small" onclick={() => location.reload()}>{GENERAL.reload}</button>
   </p>
 {/await}
 

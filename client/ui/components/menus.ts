@@ -66,7 +66,7 @@ function foldEntry(id: ItemId, controls: Controls): MenuEntry {
 /** Offers to take over a claimed item directly, because the menu already shows who holds it. */
 function takeEntries({ id, done, holder }: Item, controls: Controls): readonly MenuEntry[] {
   if (!controls.canTake || (done && holder?.me !== true)) return []
-  const label = holder === undefined ? TAKING.take : holder.me ? TAKING.giveBack : TAKING.takeOver
+  const label = holder === undefined ? TAKING.take : holder.me ? TAKING.unassign : TAKING.takeOver
   const from = holder?.take ?? null
   return [{ is: 'act', label, keys: 'T', act: () => controls.action({ do: holder?.me === true ? 'unassign' : 'take', id, from }) }]
 }
@@ -93,7 +93,7 @@ function conflictEntries(conflict: ShownConflict, controls: Controls): readonly 
     label,
     act: () => controls.action({ do: act, conflict: conflict.id }),
   })
-  if (use === null) return [entry(`${GENERAL.fine}: ${text}`, 'dismiss-conflict'), { is: 'line' }]
+  if (use === null) return [entry(`${GENERAL.acknowledge}: ${text}`, 'dismiss-conflict'), { is: 'line' }]
   return [entry(`${use}: ${text}`, 'use-conflicting'), entry(keepLabel(conflict), 'dismiss-conflict'), { is: 'line' }]
 }
 
@@ -114,13 +114,13 @@ export function listMenu(view: View, controls: Controls, actions: ListMenuAction
     ...(view.can.redo === null ? [] : [{ is: 'act', label: GENERAL.redo, act: () => controls.action({ do: 'redo' }) } as const]),
     { is: 'line' },
     controls.hiddenCount > 0
-      ? { is: 'act', label: ALL_DONE.showSo(controls.hiddenCount), act: () => controls.showDone() }
-      : { is: 'act', label: ALL_DONE.hideSo(done), off: done === 0, act: () => controls.hideDone() },
+      ? { is: 'act', label: ALL_DONE.showCount(controls.hiddenCount), act: () => controls.showDone() }
+      : { is: 'act', label: ALL_DONE.hideCount(done), off: done === 0, act: () => controls.hideDone() },
     ...(done > 0 && can ? allDoneEntries(done, controls) : []),
     { is: 'act', label: GENERAL.sort, off: !can, act: () => controls.action({ do: 'sort', locale: sortLocale() }) },
     { is: 'line' },
     { is: 'act', label: IMPORT_EXPORT.copyAsText, act: () => void copyAll(view, controls) },
-    { is: 'act', label: `${IMPORT_EXPORT.bringIn}…`, off: !can, act: () => controls.openImport(null) },
+    { is: 'act', label: `${IMPORT_EXPORT.import}…`, off: !can, act: () => controls.openImport(null) },
     { is: 'line' },
     { is: 'act', label: `${GENERAL.more}…`, act: actions.more },
     { is: 'act', label: `${GENERAL.settings}…`, act: actions.settings },
@@ -173,8 +173,8 @@ function sortLocale(): string {
 
 function allDoneEntries(done: number, controls: Controls): readonly MenuEntry[] {
   return [
-    { is: 'act', label: ALL_DONE.untickSo(done), act: () => controls.action({ do: 'untick-done' }) },
-    { is: 'act', label: ALL_DONE.deleteSo(done), act: () => controls.action({ do: 'delete-done' }) },
+    { is: 'act', label: ALL_DONE.untickCount(done), act: () => controls.action({ do: 'untick-done' }) },
+    { is: 'act', label: ALL_DONE.deleteCount(done), act: () => controls.action({ do: 'delete-done' }) },
   ]
 }
 

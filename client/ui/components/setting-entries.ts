@@ -15,7 +15,7 @@ export function themeEntry(): MenuEntry {
     act: () => (settings.theme = theme),
   })
   const options = [
-    choice('system', GENERAL.asTheSystem, 'half'),
+    choice('system', GENERAL.systemDefault, 'half'),
     choice('light', GENERAL.light, 'sun'),
     choice('dark', GENERAL.dark, 'moon'),
   ]

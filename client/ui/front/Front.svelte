@@ -64,7 +64,7 @@
   function entriesOf(of: 'page' | ListSummary): readonly MenuEntry[] {
     if (of === 'page') {
       return [
-        { is: 'act', label: `${IMPORT_EXPORT.bringIn}…`, act: () => (sheet = { is: 'bring-in', what: null }) },
+        { is: 'act', label: `${IMPORT_EXPORT.import}…`, act: () => (sheet = { is: 'bring-in', what: null }) },
         { is: 'line' },
         themeEntry(),
         languageEntry(() => (sheet = { is: 'language' })),
@@ -140,7 +140,7 @@
       {#if !isFirst}
         <div class="more">
           <a class="button text" href="#practice"><Icon name="flask" />{GENERAL.seeHowTabsAgree}</a>
-          <a class="button text" href="./examples/index.html"><Icon name="code" />{GENERAL.forYourPage}</a>
+          <a class="button text" href="./examples/index.html"><Icon name="code" />{GENERAL.forDevelopers}</a>
           <button type="button" class="button text" onclick={() => (sheet = { is: 'save-all' })}
             ><Icon name="copy" />{EVERYTHING.save}</button
           >
@@ -216,10 +216,10 @@
   <Lazy
     load={fieldSheet}
     props={{
-      title: GENERAL.ourNameForYou,
+      title: GENERAL.namePrompt,
       label: GENERAL.yourName,
       value: screen.me.name,
-      act: GENERAL.callMe,
+      act: GENERAL.saveName,
       max: 40,
       onkeep: (entered) => {
         onclose()

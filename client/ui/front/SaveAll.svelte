@@ -34,7 +34,7 @@
 
 <Sheet title={EVERYTHING.save} {onclose}>
   <p>{EVERYTHING.whatItHas}</p>
-  <p>{EVERYTHING.comesBackAs}</p>
+  <p>{EVERYTHING.importedAsNew}</p>
   <p class="trouble" role="alert"><UserText text={notInCopy(missing)} /></p>
   <div class="acts sheet-actions">
     <button type="button" class="button" onclick={onclose}>{missing.length > 0 ? GENERAL.close : IMPORT_EXPORT.cancel}</button>

@@ -25,15 +25,15 @@
 
 {#if table.columns.length > 1}
   <div>
-    <span>{IMPORT_EXPORT.itemsAreIn}</span>
+    <span>{IMPORT_EXPORT.itemColumn}</span>
     <Choice label={IMPORT_EXPORT.column} options={optionsOf(table.columns)} bind:value={() => String(choice.items), chooseItems} />
   </div>
 {/if}
 {#if table.boxes.length > (table.likelyBoxes === null || table.uncertain ? 0 : 1)}
   <div>
-    <span>{IMPORT_EXPORT.ticksAreIn}</span>
+    <span>{IMPORT_EXPORT.doneColumn}</span>
     <Choice
-      label={IMPORT_EXPORT.ticksAreIn}
+      label={IMPORT_EXPORT.doneColumn}
       options={[{ value: NONE, label: IMPORT_EXPORT.noColumn }, ...optionsOf(table.boxes)]}
       bind:value={() => String(choice.done ?? NONE), chooseDone}
     />
@@ -41,9 +41,9 @@
 {/if}
 {#if table.likelySections !== null || (table.uncertain && table.sections.length > 0)}
   <div>
-    <span>{IMPORT_EXPORT.sectionsAreIn}</span>
+    <span>{IMPORT_EXPORT.sectionColumn}</span>
     <Choice
-      label={IMPORT_EXPORT.sectionsAreIn}
+      label={IMPORT_EXPORT.sectionColumn}
       options={[{ value: NONE, label: IMPORT_EXPORT.noColumn }, ...optionsOf(table.sections)]}
       bind:value={() => String(choice.sections ?? NONE), chooseSections}
     />

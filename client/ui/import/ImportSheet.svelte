@@ -75,7 +75,7 @@
   }
 </script>
 
-<Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
+<Sheet title={IMPORT_EXPORT.import} {onclose}>
   <SourcePicker {sources} about={lineCountText(lineCount)} />
   <UncertainNote isShown={isUncertain} />
   {#if choice !== null}<ColumnPicker {choice} />{/if}
@@ -92,8 +92,8 @@
           {:else}
             <small>{line.why ?? ''}</small>
             {#if line.text.length <= TEXT_MAX}
-              <button type="button" class="button small text" aria-label={IMPORT_EXPORT.take(line.text)} onclick={() => toggle(at)}
-                >{IMPORT_EXPORT.takeItToo}</button
+              <button type="button" class="button small text" aria-label={IMPORT_EXPORT.includeOf(line.text)} onclick={() => toggle(at)}
+                >{IMPORT_EXPORT.include}</button
               >
             {/if}
           {/if}

@@ -53,8 +53,8 @@
   if (what !== null) void sources.load(what)
 </script>
 
-<Sheet title={IMPORT_EXPORT.bringIn} {onclose}>
-  <p>{EVERYTHING.comesBackAs}</p>
+<Sheet title={IMPORT_EXPORT.import} {onclose}>
+  <p>{EVERYTHING.importedAsNew}</p>
   <SourcePicker {sources} />
   <UncertainNote isShown={lists.some(({ list, why, isLeft }) => list.uncertain && why === null && !isLeft)} />
   {#if lists.length > 0}

@@ -48,7 +48,7 @@
 {/if}
 <p class="from">
   {#if isTyped}
-    <span class="fits">{IMPORT_EXPORT.whatFits}</span>
+    <span class="fits">{IMPORT_EXPORT.formats}</span>
   {:else}
     <Icon name="file" />
     <span><b dir="auto" translate="no">{sources.files.join(', ')}</b>{sources.good.length === 0 || about === '' ? '' : `, ${about}`}</span>

@@ -12,7 +12,7 @@
     onuse?: () => void
     onkeep: () => void
   }
-  let { text, use = null, keep = GENERAL.fine, onuse, onkeep }: Props = $props()
+  let { text, use = null, keep = GENERAL.acknowledge, onuse, onkeep }: Props = $props()
 </script>
 
 <div class="decide">

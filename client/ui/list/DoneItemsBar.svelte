@@ -8,10 +8,10 @@
   let done = $derived(controls.doneCount)
   let actions = $derived([
     controls.hiddenCount > 0
-      ? { label: ALL_DONE.show, name: ALL_DONE.showSo(controls.hiddenCount), act: () => controls.showDone() }
-      : { label: ALL_DONE.hide, name: ALL_DONE.hideSo(done), act: () => controls.hideDone() },
-    { label: ALL_DONE.untick, name: ALL_DONE.untickSo(done), act: () => controls.action({ do: 'untick-done' }) },
-    { label: ALL_DONE.delete, name: ALL_DONE.deleteSo(done), act: () => controls.action({ do: 'delete-done' }) },
+      ? { label: ALL_DONE.show, name: ALL_DONE.showCount(controls.hiddenCount), act: () => controls.showDone() }
+      : { label: ALL_DONE.hide, name: ALL_DONE.hideCount(done), act: () => controls.hideDone() },
+    { label: ALL_DONE.untick, name: ALL_DONE.untickCount(done), act: () => controls.action({ do: 'untick-done' }) },
+    { label: ALL_DONE.delete, name: ALL_DONE.deleteCount(done), act: () => controls.action({ do: 'delete-done' }) },
   ])
 </script>
 

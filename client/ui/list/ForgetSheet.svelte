@@ -19,7 +19,7 @@
   title={forgetTitle(name)}
   text={forgetWarning(elsewhere, pending, fromServer)}
   yes={GENERAL.forget}
-  no={GENERAL.keep}
+  no={GENERAL.cancel}
   onyes={() => onforget(fromServer)}
   {onclose}
 >

@@ -26,7 +26,7 @@
         {#if event.text !== null && event.text !== currentText}
           {@const earlier = event.text}
           <button type="button" class="button small line" aria-label={restoreLabel(earlier)} onclick={() => onuse(earlier)}
-            >{DELETED.back}</button
+            >{DELETED.restore}</button
           >
         {/if}
       </li>

@@ -32,7 +32,7 @@
   {/if}
   <p class="fine">
     {isWaiting ? SERVER.waiting : ''}
-    {isOff || copy.is === 'coming' ? SERVER.gives : SERVER.gave}
+    {isOff || copy.is === 'coming' ? SERVER.keepHelp : SERVER.keepsHelp}
     {#if canStop}<button type="button" class="button small text" onclick={() => onkeep(false)}>{SERVER.stop}</button>{/if}
   </p>
   {#if copy.problem !== null}<p class="fine trouble" role="alert">{SERVER[copy.problem]}</p>{/if}

@@ -112,7 +112,7 @@
     title={SUGGESTIONS.question}
     text={SUGGESTIONS.warning}
     yes={SUGGESTIONS.clear}
-    no={GENERAL.keep}
+    no={GENERAL.cancel}
     onyes={() => {
       controls.sheet = null
       onaction({ do: 'clear-suggestions' })
@@ -141,10 +141,10 @@
   />
 {:else if controls.sheet === 'name'}
   <FieldSheet
-    title={GENERAL.ourNameForYou}
+    title={GENERAL.namePrompt}
     label={GENERAL.yourName}
     value={view.me.name}
-    act={GENERAL.callMe}
+    act={GENERAL.saveName}
     max={40}
     onkeep={(entered) => {
       controls.sheet = null

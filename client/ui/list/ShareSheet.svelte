@@ -64,7 +64,7 @@
 
   function send(): void {
     // Rejects when the user cancels, which is not an error.
-    navigator.share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.pressToOpen }) }).catch(() => {})
+    navigator.share({ title: name, url: best, ...(willWarn(best) && { text: GENERAL.certificateWarningInMessage }) }).catch(() => {})
   }
 </script>
 
@@ -86,12 +86,12 @@
         {/if}
       </div>
       <div>
-        <p class="sea">{GENERAL.pointAPhone}</p>
-        {#if willWarn(best)}<p class="warns">{GENERAL.willWarn}</p>{/if}
+        <p class="sea">{GENERAL.scanWithPhone}</p>
+        {#if willWarn(best)}<p class="warns">{GENERAL.certificateWarning}</p>{/if}
       </div>
     </div>
   {:else}
-    <p class="sea alone">{GENERAL.keepsInCompany}</p>
+    <p class="sea alone">{GENERAL.openOnAnotherDevice}</p>
   {/if}
   <div class="box">
     <code dir="ltr" title={best}>{shownLink}</code>
@@ -119,7 +119,7 @@
     <a class="button small text" href={link} target="_blank" rel="noopener">{GENERAL.openAnotherTab}</a>
     {#if code !== null}
       <button type="button" class="button small text" aria-pressed={isLarge} onclick={() => (isLarge = !isLarge)}
-        >{GENERAL.showItLarge}</button
+        >{GENERAL.enlarge}</button
       >
     {/if}
     {#if onreplace !== undefined}

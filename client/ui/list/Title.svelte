@@ -145,7 +145,7 @@
   {#if instead !== null}
     <span class="sea copying"><UserText text={instead} /></span>
   {:else if total === 0}
-    <span>{GENERAL.nothingYet}</span>
+    <span>{GENERAL.noItemsYet}</span>
   {:else}
     <span>{count(total, 'item')}</span>
     {#if done === total}

@@ -49,7 +49,7 @@ export async function reminderOf(link: string): Promise<string> {
 
 /** The link as a message, with instructions for the certificate warning if there will be one. */
 export function linkMessage(link: string): string {
-  return willWarn(link) ? `${link}\n${GENERAL.pressToOpen}` : link
+  return willWarn(link) ? `${link}\n${GENERAL.certificateWarningInMessage}` : link
 }
 
 const isHomeNetwork = (hostname: string): boolean => hostname.endsWith('.local') || /^[\d.]+$|^\[/.test(hostname)

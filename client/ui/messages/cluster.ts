@@ -17,18 +17,18 @@ export function clusterStatusText(
   if (cluster.isConnecting === true && cluster.health === 'no-majority') return CLUSTER.connecting(all)
   if (isAlone(cluster)) return CLUSTER.onlyYou
   if (cluster.health === 'no-majority' && cluster.tabs.some(({ voter }) => voter)) return voterCountText(cluster)
-  if (shows.choosing) return [CLUSTER.choosing, '']
+  if (shows.choosing) return [CLUSTER.electing, '']
   if (shows.sending) return [CLUSTER.sending(cluster.sending), '']
   if (all <= 1) return CLUSTER.oneTab
   if (cluster.isConnecting === true) return CLUSTER.connecting(all)
-  if (cluster.inTouch < all) return CLUSTER.inTouch(cluster.inTouch, all)
-  return cluster.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allInTouch(all)
+  if (cluster.inTouch < all) return CLUSTER.connected(cluster.inTouch, all)
+  return cluster.tabs.some(({ device }) => device === 'server') ? CLUSTER.allWithServer(all - 1) : CLUSTER.allConnected(all)
 }
 
 /** Replaces `clusterStatusText` while this tab has no copy of the list, or while a new cluster is being forced. Otherwise null. */
 export function joinStatusText({ list, clusterView: cluster, recovery }: View): readonly [string, string] | null {
-  if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyOutOfReach : CLUSTER.nobodyInSight
-  if (recovery?.isUnderWay === true) return [RECOVERY.under, '']
+  if (list.at === 'waiting') return list.why === 'networks' || list.why === 'older' ? CLUSTER.somebodyUnreachable : CLUSTER.nobodyElse
+  if (recovery?.isUnderWay === true) return [RECOVERY.resuming, '']
   if (list.at !== 'copying' && list.at !== 'reading') return null
   const others = cluster.tabs.filter((tab) => !tab.me && tab.reach === 'up').map((tab) => tab.person)
   const people = new Set(others.map((person) => person.id)).size
@@ -39,12 +39,12 @@ export function joinStatusText({ list, clusterView: cluster, recovery }: View): 
 function voterCountText({ tabs }: ClusterView): readonly [string, string] {
   const voting = tabs.filter(({ voter }) => voter)
   const connected = voting.filter(({ reach }) => reach === 'up').length
-  return voting.length < tabs.length ? CLUSTER.votersInTouch(connected, voting.length) : CLUSTER.inTouch(connected, voting.length)
+  return voting.length < tabs.length ? CLUSTER.votersConnected(connected, voting.length) : CLUSTER.connected(connected, voting.length)
 }
 
 /** Describes this tab's role and term and the leader, for the cluster button's description and the panel's first line. */
 export function leadershipText(cluster: ClusterView): string {
-  return sentences(roleAndLeaderText(cluster), cluster.rests === true && cluster.leader !== null ? CLUSTER.rests : '')
+  return sentences(roleAndLeaderText(cluster), cluster.rests === true && cluster.leader !== null ? CLUSTER.idle : '')
 }
 
 function roleAndLeaderText(cluster: ClusterView): string {
@@ -70,16 +70,16 @@ export function roleOf(tab: Tab): 'leader' | 'candidate' | 'follower' | 'learner
 /** A tab's role and connection state, for its row in the cluster table. */
 export function tabStatusText(tab: Tab, { leader, tabs }: ClusterView, now: Millis): string {
   if (tab.reach === 'unknown') return CLUSTER.notYetConnected
-  if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.outOfTouch : CLUSTER.lastHere(when(tab.lastHere, now))
+  if (tab.reach === 'lost') return tab.lastHere === null ? CLUSTER.disconnected : CLUSTER.lastSeen(when(tab.lastHere, now))
   return withRelay(CLUSTER.roles[tab.role === 'leader' && tab.id !== leader ? 'stranded' : roleOf(tab)], tab, tabs)
 }
 
 /** Appends the relay, if there is one: "Follower, via Ana". */
 function withRelay(role: string, { way }: Tab, tabs: readonly Tab[]): string {
   if (way === 'straight') return role
-  if (way === 'server') return CLUSTER.overServer(role)
+  if (way === 'server') return CLUSTER.viaServer(role)
   const relayPeer = tabs.find(({ id }) => id === way.over)
-  return relayPeer === undefined ? CLUSTER.overTab(role) : CLUSTER.over(role, nameOfTab(relayPeer))
+  return relayPeer === undefined ? CLUSTER.viaTab(role) : CLUSTER.via(role, nameOfTab(relayPeer))
 }
 
 /** The name of a tab in all texts about the cluster: "Ben", or "Ben 2" if Ben has several tabs. */

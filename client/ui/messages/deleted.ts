@@ -13,7 +13,7 @@ export function deletedByText({ by, at }: Pick<DeletedItem, 'by' | 'at'>, now: M
 }
 
 export function restoreLabel(text: string): string {
-  return DELETED.bringBack(short(text))
+  return DELETED.restoreOf(short(text))
 }
 
 export function historyLabel(text: string): string {

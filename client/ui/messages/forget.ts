@@ -13,7 +13,7 @@ export function forgetTitle(name: string): string {
 
 /** `pending`: how many of this browser's edits are not agreed yet. `fromServer`: the server's copy is deleted too. */
 export function forgetWarning({ others, onlyHere, serverCopy }: Elsewhere, pending: number, fromServer = false): string {
-  if (onlyHere) return FRONT.willBeGone
+  if (onlyHere) return FRONT.willBeDeleted
   const people = new Set(others.map((person) => person.id)).size
   const lostEdits = pending > 0 ? FRONT.wouldBeLost(pending) : ''
   const staysOnServer = serverCopy === 'present' && !fromServer

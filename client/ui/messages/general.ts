@@ -69,7 +69,7 @@ export function othersCopyText({ from, asOf }: Extract<ListView, { at: 'reading'
 
 /** The message for a name that is too long. `max`: the limit in UTF-16 units. */
 export function nameTooLongText(max: number): string {
-  return PEOPLE.nameIsFull(max)
+  return PEOPLE.nameLimit(max)
 }
 
 /** A relative time: "today 18:04", "yesterday", "Monday", "2 November" or "2 November 2023". */

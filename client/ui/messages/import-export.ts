@@ -6,10 +6,10 @@ import { count, listNames, GENERAL } from './general.ts'
 import { ITEMS_MAX, sizeFailureText } from './items.ts'
 import { isolate } from './user-text.ts'
 
-export const IMPORT_EXPORT = textsOf('inAndOut')
+export const IMPORT_EXPORT = textsOf('importExport')
 /** Export formats: the name of each and what it is good for. */
 export const COPIES = textsOf('copies')
-const FAILURES = textsOf('unread')
+const FAILURES = textsOf('importFailures')
 /** Texts for exporting all lists at once. */
 export const EVERYTHING = textsOf('everything')
 
@@ -57,7 +57,7 @@ export function addItemsLabel(items: number): string {
 
 /** `over`: how many items do not fit. */
 export function tooManyItemsText(over: number): string {
-  return IMPORT_EXPORT.noRoom(ITEMS_MAX, over)
+  return IMPORT_EXPORT.tooManyItems(ITEMS_MAX, over)
 }
 
 /** Names the lists that could not be exported. Empty if there are none. */

@@ -83,18 +83,18 @@ export function toastText(toast: Toast): string {
     case 'renamed':
       return TOASTS.renamed(authorName(toast.by), isolate(short(toast.mine)))
     case 'reconnected':
-      return sentences(toast.withOthers ? TOASTS.inTouchAgain : '', TOASTS.areAgreed(toast.agreed))
+      return sentences(toast.withOthers ? TOASTS.reconnected : '', TOASTS.areAgreed(toast.agreed))
     case 'failed':
       return leftAloneText(toast, (why) => refusalText(why, null))
     case 'outcome-unknown':
-      return TOASTS.unsure(toast.count)
+      return TOASTS.outcomeUnknown(toast.count)
     case 'full':
       return ITEM.isFull(ITEMS_MAX)
     case 'already-sorted':
     case 'older-member':
       return TOASTS[toast.is]
     case 'not-loaded':
-      return GENERAL.partIsGone
+      return GENERAL.partNotLoaded
     case 'nothing-to-undo':
     case 'nothing-to-redo':
       return phrases([TOASTS[toast.is], toast.hadNoEffect ? TOASTS.hadNoEffect : ''])

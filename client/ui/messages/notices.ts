@@ -29,12 +29,12 @@ const NOTICES: NoticeFormatters = {
     OLD_CHANGES.title,
     OLD_CHANGES.by(by.every((one) => one !== null) ? listUsers(by) : listNames(by.map(authorName))),
   ],
-  stopped: ({ canRefetch }) => [TEXTS.stopped, sentences(TEXTS.doesNotAddUp, canRefetch ? TEXTS.othersAreFine : '')],
-  'storage-full': ({ lacks }) => [TEXTS.noRoom, TEXTS.noRoomFor[lacks]],
+  stopped: ({ canRefetch }) => [TEXTS.stopped, sentences(TEXTS.copyDamaged, canRefetch ? TEXTS.freshCopyAvailable : '')],
+  'storage-full': ({ lacks }) => [TEXTS.storageFull, TEXTS.storageFullFor[lacks]],
   'too-old': () => TEXTS.tooOld,
   'sign-in': ({ unstored }) => [SIGN_IN.title, whereEditsAre(unstored)],
   moved: ({ to, unstored }) => [MOVED.title(isolate(new URL(to).host)), unstored === true ? '' : TEXTS.kept],
-  'injected-fault': ({ by }) => TEXTS.lab(nameOf({ name: by })),
+  'injected-fault': ({ by }) => TEXTS.injectedFault(nameOf({ name: by })),
   'keeper-lost': ({ problem }) => [SERVER.lacksList, SERVER[problem ?? 'keepAgain']],
   'keeper-refused': ({ problem }) => [SERVER.requestFailed, SERVER[problem]],
   'no-majority': ({ missing, kept, whom: tabs }) => {
@@ -44,28 +44,28 @@ const NOTICES: NoticeFormatters = {
     const edits = kept === null || areServers(people) ? whereEditsAre(kept === null) : TEXTS.keptUntil(kept)
     return [TEXTS.waitingFor(whom(people, missing, tabs.map(nameOfDevice))), edits]
   },
-  'read-only': ({ missing, needed }) => [TEXTS.readAlong, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toWrite)(whom(missing, needed))],
+  'read-only': ({ missing, needed }) => [TEXTS.readOnly, (areServers(missing) ? TEXTS.waitingFor : TEXTS.toEdit)(whom(missing, needed))],
   newcomer: ({ missing }) => newcomerTexts(missing),
   'force-cluster': ({ missing, kept }, now) => awayTexts(missing, kept, now),
   back: ({ back, device, conflicts }) => deviceBackTexts(back, device, conflicts),
   'unreachable': ({ unstored, iceProblem }) => [
-    GENERAL.apart,
-    sentences(iceProblem === undefined ? TEXTS.theLongWay : iceProblemText(iceProblem), whereEditsAre(unstored)),
+    GENERAL.unreachable,
+    sentences(iceProblem === undefined ? TEXTS.tryingIndirect : iceProblemText(iceProblem), whereEditsAre(unstored)),
   ],
-  'no-webrtc': ({ unstored }) => [GENERAL.noLinks, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
+  'no-webrtc': ({ unstored }) => [GENERAL.noWebRtc, sentences(whereEditsAre(unstored), TEXTS.noWebRtc)],
   guest: () => TEXTS.guest,
   'no-storage': () => TEXTS.noStorage,
   'private-window': () => TEXTS.privateWindow,
-  'signaling-down': ({ others }) => [TEXTS.noIntroductions, TEXTS.goOnAsUsual(others + 1)],
+  'signaling-down': ({ others }) => [TEXTS.signalingDown, TEXTS.keepWorking(others + 1)],
   newer: () => TEXTS.newer,
   'own-tabs': (notice) => {
     if (notice.step === 'open') return TEXTS.ownTabs.open(notice.more)
     if (notice.step === 'close') return TEXTS.ownTabs.close(notice.isThis)
     return TEXTS.ownTabs[notice.step]
   },
-  'sibling-tab': () => TEXTS.twin,
+  'sibling-tab': () => TEXTS.siblingTab,
   'name-prompt': ({ me, by }) => {
-    const [youAreOnIt, calledSo] = TEXTS.opened(isolate(me.name))
+    const [youAreOnIt, calledSo] = TEXTS.joined(isolate(me.name))
     return [by === null ? youAreOnIt : TEXTS.isHereToo(nameOf(by)), calledSo]
   },
 }

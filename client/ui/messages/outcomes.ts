@@ -22,7 +22,7 @@ export function summaryPhrases(summary: StepSummary | FailedStep): readonly stri
     case 'deleted':
       return [TOASTS[summary.heading ? 'deletedHeading' : 'deleted'](isolate(short(summary.text)))]
     case 'restored':
-      return [TOASTS.broughtBack(isolate(short(summary.text)))]
+      return [TOASTS.restored(isolate(short(summary.text)))]
     case 'deleted-done':
       return [TOASTS.deletedDone(summary.count)]
     case 'unticked':

@@ -71,7 +71,7 @@ export function awayTexts(missing: readonly Tab[], pendingEdits: number, now: Mi
 
 /** The notice for a new member that has no copy of the list yet. */
 export function newcomerTexts(missing: readonly Tab[]): readonly [string, string] {
-  return [NOTICES.readAlong, MISSING.toWrite(whoIsMissing(missing), isSingleDevice(missing))]
+  return [NOTICES.readOnly, MISSING.toEdit(whoIsMissing(missing), isSingleDevice(missing))]
 }
 
 /** The texts of the cluster panel's card about missing devices. */
@@ -79,7 +79,7 @@ export function missingTexts(missing: readonly Tab[], pendingEdits: number, now:
   const who = whoIsMissing(missing)
   const last = lastHere(missing)
   return [
-    last === null ? MISSING.outOfTouch(who, pluralCount(missing)) : MISSING.lastHere(who, pluralCount(missing), when(last, now)),
+    last === null ? MISSING.disconnected(who, pluralCount(missing)) : MISSING.lastSeen(who, pluralCount(missing), when(last, now)),
     MISSING.goesToThem(pendingEdits, isSingleDevice(missing)),
   ]
 }
@@ -96,7 +96,7 @@ export function ownCopyText(copy: OwnCopy | null, away: readonly Person[] | null
 export function newerChangesText(away: readonly Person[], max = NAMES_MAX): string {
   const users = away.filter(({ isServer }) => isServer !== true)
   if (users.length === 0 && away.length > 0) return SERVER_COPY.notConnected
-  return MISSING.outOfStep(whomItWaitsFor(users, max), users.length)
+  return MISSING.mayHaveNewer(whomItWaitsFor(users, max), users.length)
 }
 
 /** "waits for Ben", "2 wait for Ben" */
@@ -114,11 +114,11 @@ function whomItWaitsFor(away: readonly Person[], max = NAMES_MAX): string {
 
 /** The notice after reconciliation. `device`: the type of device that returned. `conflicts`: how many of its changes conflict. */
 export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string | null, conflicts: number): readonly [string, string] {
-  const conflictSummary = conflicts === 0 ? '' : BACK.met(conflicts)
-  if (me) return [BACK.wentOn(device), sentences(BACK.isOnTheList, conflictSummary)]
+  const conflictSummary = conflicts === 0 ? '' : BACK.conflicts(conflicts)
+  if (me) return [BACK.wentOn(device), sentences(BACK.allMerged, conflictSummary)]
   return [
     BACK.isBack(who === null ? BACK.aDevice : ownedBy(who, device)),
-    changes === 0 ? BACK.nothingNew : sentences(BACK.cameIn(changes), conflictSummary),
+    changes === 0 ? BACK.nothingNew : sentences(BACK.merged(changes), conflictSummary),
   ]
 }
 
@@ -128,7 +128,7 @@ export function deviceBackTexts({ who, me, changes }: DeviceBack, device: string
  */
 export function conflictTexts(conflict: ShownConflict, device: string | null): readonly [text: string, use: string | null] {
   const isOwn = conflict.isOfOthers !== true
-  const useVersion = isOwn ? RECOVERY.useThat : RECOVERY.useOther
+  const useVersion = isOwn ? RECOVERY.useMine : RECOVERY.useOther
   switch (conflict.is) {
     case 'name':
     case 'text':
@@ -151,5 +151,5 @@ export function conflictTexts(conflict: ShownConflict, device: string | null): r
 
 /** Labels the button that dismisses a conflict. A deleted item or a lost take has no version to keep. */
 export function keepLabel({ is }: ShownConflict): string {
-  return is === 'gone' || is === 'taken' ? GENERAL.fine : RECOVERY.keepThis
+  return is === 'gone' || is === 'taken' ? GENERAL.acknowledge : RECOVERY.keepThis
 }

@@ -8,7 +8,7 @@ export const TAKING = textsOf('taking')
 
 /** Says who holds an item, for its margin. */
 export function holderText({ by, me, asked }: Holder): string {
-  if (asked) return TAKING.asking
+  if (asked) return TAKING.assigning
   return me ? TAKING.youHave : TAKING.has(authorName(by))
 }
 
@@ -22,5 +22,5 @@ export function takenFirstText({ by }: Holder, text: string): string {
 }
 
 export function releasedText(by: Person | null, text: string): string {
-  return TAKING.gaveBack(authorName(by), isolate(short(text)))
+  return TAKING.unassigned(authorName(by), isolate(short(text)))
 }

@@ -32,7 +32,7 @@
       disabled={locked}
       tabindex="-1"
       translate="no"
-      aria-label={TAKING.giveBackOf(item.text)}
+      aria-label={TAKING.unassignOf(item.text)}
       data-name={authorName(holder.by)}
       onclick={() => controls.take(item.id)}><i>{@render flag()}</i></button
     >

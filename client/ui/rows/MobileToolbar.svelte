@@ -38,10 +38,10 @@
   {#if controls.canTake && !item.heading && (!item.done || isMine)}
     <button
       type="button"
-      aria-label={isMine ? TAKING.giveBackOf(item.text) : TAKING.takeItOf(item.text)}
+      aria-label={isMine ? TAKING.unassignOf(item.text) : TAKING.takeItOf(item.text)}
       onclick={() => controls.take(item.id)}
     >
-      <Icon name="hand" size={22} /><span translate="yes">{isMine ? TAKING.giveBack : TAKING.takeIt}</span>
+      <Icon name="hand" size={22} /><span translate="yes">{isMine ? TAKING.unassign : TAKING.takeIt}</span>
     </button>
   {/if}
   <button type="button" aria-label={GENERAL.moveUp} onclick={() => controls.step(item.id, 'up')}>
