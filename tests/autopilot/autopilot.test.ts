@@ -26,14 +26,14 @@ describe('autopilot membership decisions', () => {
     ['A3: promotes a learner to be the third voter', { voters: ['A', 'B'], learners: ['C'] }, 'A B C'],
     ['A3: promotes a learner to be the fourth voter', { voters: ['A', 'B', 'C'], learners: ['D'] }, 'A B C D'],
     ['A3: promotes a learner to be the fifth voter', { voters: ['A', 'B', 'C', 'D'], learners: ['E'] }, 'A B C D E'],
-    ['A16: promotes a high-latency learner to be the third voter', { voters: ['A', 'B'], learners: ['C'], known: { C: far } }, 'A B C'],
+    ['A16a: promotes a high-latency learner to be the third voter', { voters: ['A', 'B'], learners: ['C'], known: { C: far } }, 'A B C'],
     [
-      'A16: does not promote a high-latency learner to be the fourth voter',
+      'A16a: does not promote a high-latency learner to be the fourth voter',
       { voters: ['A', 'B', 'C'], learners: ['D'], known: { D: far } },
       'nothing',
     ],
     [
-      'A16: skips a high-latency learner and promotes the next one',
+      'A16a: skips a high-latency learner and promotes the next one',
       { voters: ['A', 'B', 'C'], learners: ['D', 'E'], known: { D: far } },
       'A B C E / D',
     ],

@@ -50,7 +50,7 @@ async function expectNoneGoneWhileConnecting({ page, cluster }: Tab): Promise<vo
   expect(await panel.locator('[data-node] b').filter({ hasText: ', this tab' }).innerText()).toBe(own.trim())
 }
 
-test('N15: ten tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
+test('N15a: ten tabs agree edits over a sparse topology, also after one leaves and another joins', { timeout: 300_000 }, () =>
   environment.play(async (scenario) => {
     for (const name of MACHINES) await (await environment.machine(name)).context.addInitScript(trackConnections)
     // Any tab of a machine may get its vote, so the other tabs open only once each machine has a voter.

@@ -35,7 +35,7 @@ afterAll(async () => {
 
 const items = async (tab: Tab): Promise<readonly string[]> => (await tab.shown()).map(({ text }) => text)
 
-test('G10 G11: edits from before and after the keeper is restored from a backup merge into one list in both browsers', () =>
+test('G10c G11: edits from before and after the keeper is restored from a backup merge into one list in both browsers', () =>
   environment.play(async (scenario) => {
     const visit = async (person: string, name: string, ...texts: readonly string[]): Promise<Tab> => {
       const tab = await scenario.open(person, name, first.link)

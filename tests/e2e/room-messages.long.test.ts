@@ -17,7 +17,7 @@ afterAll(async () => {
 const APP = SEATS.replace('{', '{ onMessage({ pen }, from) { (window.received ??= {})[pen] = from },')
 const receivedBy = ({ page }: RoomTab): Promise<object> => page.evaluate(() => window.received ?? {})
 
-test('O23: strokes reach another browser and another tab of the same person, and a released leader ignores them', async () => {
+test('O23a: strokes reach another browser and another tab of the same person, and a released leader ignores them', async () => {
   const { context } = await rooms.machine('old')
   await context.route('**/room.js', (route) => route.fulfill({ path: released.roomLibrary }))
   const old = await rooms.open('old', 'old', '', APP)
@@ -44,7 +44,7 @@ test('O23: strokes reach another browser and another tab of the same person, and
   for (const { page } of [...tabs, old]) await page.close()
 })
 
-test('O23: messages use the unreliable data channel, and are dropped while it has a backlog', async () => {
+test('O23b: messages use the unreliable data channel, and are dropped while it has a backlog', async () => {
   const ada = await rooms.open('ada', 'ada', '', APP)
   const ben = await rooms.open('ben', 'ben', (await ada.view()).link, APP)
   const sent = await ada.page.evaluate(

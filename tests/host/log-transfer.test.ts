@@ -86,7 +86,7 @@ describe('I10: a newcomer', () => {
   })
 })
 
-describe('I10: a member', () => {
+describe('I10b: a member', () => {
   const noop = (index: number): Entry => ({ index, term: 1, time: 0, body: { type: 'noop' } })
 
   /** A follower that got entries 2 and 3 from its leader, of which 2 is committed. The leader's log is on a majority up to `matched`. */

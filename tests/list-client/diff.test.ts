@@ -95,7 +95,7 @@ describe('diffLists with sections', () => {
   const steps = (maxLength: number): ReturnType<typeof modelSteps> => modelSteps(maxLength, SECTION_KINDS)
   const RUNS = { seed: 19, numRuns: 800 }
 
-  test('G15: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', () => {
+  test('G15a: each change is merged once or reported as a conflict, and no item changes section unless someone moved it', () => {
     fc.assert(
       fc.property(steps(4), steps(6), steps(6), (before, there, here) => {
         const forked = fork([...SHOP, ...before], there, here)

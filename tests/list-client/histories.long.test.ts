@@ -10,7 +10,7 @@ vi.mock('../../shared/limits.ts', async (original) => {
 })
 
 test.each([4, 5])(
-  'G7, G9: at level %i, every agreed text is on the list, in a conflict, or replaced or deleted by a user who saw it',
+  'G7, G9a: at level %i, every agreed text is on the list, in a conflict, or replaced or deleted by a user who saw it',
   (level) => {
     fc.assert(
       fc.property(histories, (history) => {
@@ -21,7 +21,7 @@ test.each([4, 5])(
   },
 )
 
-test('G9: a conflict that a guest did not store is still found after a second guest merges the same copy', () => {
+test('G9b: a conflict that a guest did not store is still found after a second guest merges the same copy', () => {
   const step = (what: Step['what'], where = 0, other = 0): Step => ({ what, where, item: 0, other })
   const history = [step('add'), step('part'), step('edit'), step('guest', 1), step('add'), step('add'), step('guest', 1)]
   expect(new Simulation(4).run(history)).toEqual([])

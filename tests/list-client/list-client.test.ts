@@ -104,7 +104,7 @@ describe('ListClient after forcing a new cluster', () => {
     await fixture.until(() => [phone, guest].every((list) => texts(list).toSorted().join() === 'milk,salt,tea'))
   })
 
-  test('G9: the browser that stores a copy gets its conflict, even if a guest with the same copy switches clusters first', async () => {
+  test('G9c: the browser that stores a copy gets its conflict, even if a guest with the same copy switches clusters first', async () => {
     const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.submit(laptop, add('milk'))

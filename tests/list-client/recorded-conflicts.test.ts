@@ -55,7 +55,7 @@ function decide(copy: Copy, by: string, used = false): void {
   commit(copy, by, { type: 'resolve', conflict: shown(copy, by)[0]!.id, by, used })
 }
 
-test('G13: a conflict stays open until every author of the losing text has dismissed it', () => {
+test('G13b: a conflict stays open until every author of the losing text has dismissed it', () => {
   const { old, now } = conflicting()
   commit(old, CHI, edit('soy milk, 2 bottles'))
   reconcile(old, now)
@@ -65,14 +65,14 @@ test('G13: a conflict stays open until every author of the losing text has dismi
   expect(now.replica.conflicts.open).toEqual([])
 })
 
-test('G13: using the losing version closes a conflict for its author, too', () => {
+test('G13b: using the losing version closes a conflict for its author, too', () => {
   const { old, now } = conflicting()
   reconcile(old, now)
   decide(now, ANN, true)
   expect(now.replica.conflicts.open).toEqual([])
 })
 
-test('G13: conflicts and decisions are carried through further reconciliations, and an older copy does not reopen them', () => {
+test('G13a: conflicts and decisions are carried through further reconciliations, and an older copy does not reopen them', () => {
   const { old, now } = conflicting()
   const [third, fourth] = [now.clone(), now.clone()]
   reconcile(old, now)
@@ -112,7 +112,7 @@ test('G13: a losing take is still offered after the winner has given the item ba
 test.each([
   ['number', 14, 'soy milk', 12],
   ['text', 12, 'あ'.repeat(2_000), 11],
-])('G13: conflicts beyond the %s limit are not recorded, and their author still finds them', (_, items, text, recorded) => {
+])('G13c: conflicts beyond the %s limit are not recorded, and their author still finds them', (_, items, text, recorded) => {
   const { old, now } = conflicting(items, text)
   const union = unionOf(old.replica, now.replica, 0, false, CHI)
   expect(now.merge(old, 't0_tab', union)).toMatchObject({ ok: true })
@@ -120,7 +120,7 @@ test.each([
   expect(unionOf(old.replica, now.replica, 0, false, BEN)).toMatchObject({ commands: [], unrecorded: union.unrecorded })
 })
 
-test('G13: a list at its conflict limit refuses more, and makes space by closing a dismissed one', () => {
+test('G13c: a list at its conflict limit refuses more, and makes space by closing a dismissed one', () => {
   const { old, now } = conflicting(LIMITS.conflicts)
   const other = old.clone()
   commit(other, CHI, edit('rice milk'))
@@ -133,7 +133,7 @@ test('G13: a list at its conflict limit refuses more, and makes space by closing
   expect(shown(now, CHI).filter(({ isOwn }) => isOwn)).toMatchObject([{ use: [{ text: 'rice milk' }] }])
 })
 
-test("G13: a list at level 4 rejects conflict records and resolve commands, so the old copy's conflicts stay unrecorded", () => {
+test("G13a: a list at level 4 rejects conflict records and resolve commands, so the old copy's conflicts stay unrecorded", () => {
   const { old, now } = conflicting()
   const [withConflicts] = unionOf(old.replica, now.replica, 0).commands
   reconcile(old, now)
@@ -170,7 +170,7 @@ test.each([3, 4, 5])('G7: at level %i, a union deletes an item whose tombstone t
   expect(now.texts).toEqual(['tea'])
 })
 
-test('G9: a deletion without a tombstone becomes a conflict if the item is edited before the union is applied', () => {
+test('G9a: a deletion without a tombstone becomes a conflict if the item is edited before the union is applied', () => {
   const { old, now } = forgotten(5)
   const late = unionOf(old.replica, now.replica, 0)
   commit(now, ANN, edit('oat milk'))
@@ -180,7 +180,7 @@ test('G9: a deletion without a tombstone becomes a conflict if the item is edite
   expect(shown(now, BEN)).toMatchObject([{ use: [{ type: 'delete', id: MILK }] }])
 })
 
-test('G9: a deletion without a tombstone becomes a conflict if the old copy has forgotten the session that added the item', () => {
+test('G9a: a deletion without a tombstone becomes a conflict if the old copy has forgotten the session that added the item', () => {
   const { old, now } = forgotten(5)
   old.pass(SESSIONS.idle + 1)
   commit(old, BEN, add('tea'))

@@ -178,7 +178,7 @@ test('G15: a union is refused if the order has changed since the comparison', ()
   expect(ben.lines).toBe('#Dairy milk eggs #Fruit pears apples cheese')
 })
 
-test('G15: the sort of a full list is merged in several parts', () => {
+test('G15b: the sort of a full list is merged in several parts', () => {
   const [ada, ben] = forked(Array.from({ length: LIMITS.items }, (_, at) => String(20_000 - at)).join(' '))
   ada.sort()
   expect(unionOf(ada.copy.replica, ben.copy.replica, 0).commands.length).toBeGreaterThan(1)

@@ -56,7 +56,7 @@ test("C19, G7: an item deleted in both copies has the old copy's holder when it 
   expect(holderIn(now)).toBe('t0_ada.2')
 })
 
-test("C19, G9: if both copies took an item, the new copy's holder keeps it and the other take is a conflict", () => {
+test("C19, G9a: if both copies took an item, the new copy's holder keeps it and the other take is a conflict", () => {
   const { old, now } = forked()
   old.submit('t0_ada', 2, take())
   now.submit('t0_ben', 1, take())

@@ -20,7 +20,7 @@ async function joined() {
   return { clock, network, a, b }
 }
 
-test('N18: an early message arrives with the first signal, and the direct link later replaces the relayed one', async () => {
+test('N18a: an early message arrives with the first signal, and the direct link later replaces the relayed one', async () => {
   const { clock, a, b } = await joined()
   expect(b.mesh.sendEarly(HI)).toBe('a')
   await clock.pass(ROUND_TRIP)
@@ -33,7 +33,7 @@ test('N18: an early message arrives with the first signal, and the direct link l
   expect(a.eventLog).toEqual(['up b', 'b says aGk=', 'down b', 'up b'])
 })
 
-test('N18: an early message is sent again if the direct link comes up first', async () => {
+test('N18a: an early message is sent again if the direct link comes up first', async () => {
   const { clock, network, a, b } = await joined()
   network.signalsOnly()
   b.mesh.sendEarly(HI)
@@ -41,7 +41,7 @@ test('N18: an early message is sent again if the direct link comes up first', as
   expect(a.eventLog).toEqual(['up b', 'b says aGk='])
 })
 
-test('N18: a reply of 1 MiB passes the server at once, and a further one at the normal rate', async () => {
+test('N18c: a reply of 1 MiB passes the server at once, and a further one at the normal rate', async () => {
   const { clock, network, a, b } = await joined()
   network.isBlocked = true
   b.mesh.sendEarly(HI)
@@ -55,7 +55,7 @@ test('N18: a reply of 1 MiB passes the server at once, and a further one at the 
   expect(b.eventLog).toHaveLength(3)
 })
 
-test('N18: nothing is sent early in an empty room, or to the tabs of a large one', async () => {
+test('N18a: nothing is sent early in an empty room, or to the tabs of a large one', async () => {
   const clock = new MemoryClock()
   const network = new FakeNetwork(clock)
   network.topologyRules = { others: 1, supportsSparse: () => true }

@@ -15,7 +15,7 @@ async function linked(): Promise<{
   return { clock, network, tabs }
 }
 
-test('N3: idle tabs send only eight pings a minute, and their link stays up', async () => {
+test('N3c: idle tabs send only eight pings a minute, and their link stays up', async () => {
   const { clock, tabs } = await linked()
   const [a, b] = tabs
   a!.mesh.rest(['b'])

@@ -38,7 +38,7 @@ test.each([
 })
 
 test.each(['from', 'relay'] as const)(
-  'O23: a backlog at the tab "%s" stops only low-priority messages, and the link stays up',
+  'O23b: a backlog at the tab "%s" stops only low-priority messages, and the link stays up',
   async (busy) => {
     const tabs = await relayed('a', 'b', 'c')
     const { clock, from, to } = tabs

@@ -119,7 +119,7 @@ describe('Link timeout after a second of silence', () => {
     expect(last(a).sent).toBeLessThan(60_000 / TIMES.ping + 10)
   })
 
-  test('N3: a crashed peer is detected one second after its last frame', async () => {
+  test('N3a: a crashed peer is detected one second after its last frame', async () => {
     const [a, b] = await linked()
     last(b).isDead = true
     await clock.pass(TIMES.linkLost - TIMES.ping - 1)
@@ -128,7 +128,7 @@ describe('Link timeout after a second of silence', () => {
     expect(a.eventLog).toEqual(['up b', 'down b'])
   })
 
-  test('N3: a tab whose own timer stalls does not drop its link, because frames may be queued behind the timer', async () => {
+  test('N3b: a tab whose own timer stalls does not drop its link, because frames may be queued behind the timer', async () => {
     const [a, b] = await linked()
     a.stall(5_000)
     await clock.pass(10_000)

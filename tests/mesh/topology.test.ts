@@ -26,7 +26,7 @@ function room(letters: string): readonly FakeNetworkTab[] {
 const links = ({ ends }: FakeNetworkTab): number => ends.filter((end) => !end.isClosed && end.isConnected()).length
 const reached = ({ mesh }: FakeNetworkTab): number => mesh.links().filter(({ state }) => state === 'up').length
 
-test('N15: in a large room, voters connect to every tab and relay between non-voters', async () => {
+test('N15a: in a large room, voters connect to every tab and relay between non-voters', async () => {
   const tabs = room('aBcdEfg')
   await clock.pass(10_000)
   expect(tabs.map(links)).toEqual([4, 6, 4, 4, 6, 2, 2])
@@ -61,13 +61,13 @@ test('O16: a mesh is no longer connecting once an attempt to reach the signaling
   expect(tab.mesh.isConnecting).toBe(false)
 })
 
-test('N15: a small room is a full mesh', async () => {
+test('N15a: a small room is a full mesh', async () => {
   const tabs = room('aBcd')
   await clock.pass(10_000)
   expect(tabs.map(links)).toEqual([3, 3, 3, 3])
 })
 
-test('N15: a tab in a large room connects to every tab once it becomes a voter', async () => {
+test('N15a: a tab in a large room connects to every tab once it becomes a voter', async () => {
   const tabs = room('aBcdef')
   await clock.pass(10_000)
   for (const at of [0, 5]) tabs[at]!.mesh.vote(true)
@@ -75,7 +75,7 @@ test('N15: a tab in a large room connects to every tab once it becomes a voter',
   expect(tabs.map(links)).toEqual([5, 5, 4, 4, 3, 5])
 })
 
-test('N15: the non-voters in a large room reconnect to each other after all voters have left', async () => {
+test('N15b: the non-voters in a large room reconnect to each other after all voters have left', async () => {
   const tabs = room('aBcdEfg')
   await clock.pass(10_000)
   const left = tabs.filter(({ tab }) => tab !== 'B' && tab !== 'E')
@@ -84,13 +84,13 @@ test('N15: the non-voters in a large room reconnect to each other after all vote
   expect(left.map(reached)).toEqual(left.map(() => 4))
 })
 
-test('N15: all tabs in a large room reach each other even if there is no voter', async () => {
+test('N15b: all tabs in a large room reach each other even if there is no voter', async () => {
   const tabs = room('abcdef')
   await clock.pass(40_000)
   expect(tabs.map(reached)).toEqual(tabs.map(() => 5))
 })
 
-test('N15: a tab with an older build gets a direct link to every tab in a large room', async () => {
+test('N15c: a tab with an older build gets a direct link to every tab in a large room', async () => {
   const tabs = room('aBcde')
   const old = network.open('old')
   await clock.pass(10_000)
@@ -110,7 +110,7 @@ async function roomOf(size: number): Promise<readonly FakeNetworkTab[]> {
 const downs = (tabs: readonly FakeNetworkTab[]): readonly string[] =>
   tabs.flatMap(({ eventLog }) => eventLog.filter((one) => one.startsWith('down')))
 
-test('N16: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
+test('N16a: twenty idle tabs send fewer frames than six would in a small room, and lose no link', async () => {
   const tabs = await roomOf(20)
   const sent = (): number => network.ends.reduce((sum, end) => sum + end.sent, 0)
   const [before, lost] = [sent(), downs(tabs)]
@@ -119,7 +119,7 @@ test('N16: twenty idle tabs send fewer frames than six would in a small room, an
   expect(downs(tabs)).toEqual(lost)
 })
 
-test('N16: when most tabs leave a large room at once, the remaining tabs lose no link to each other', async () => {
+test('N16c: when most tabs leave a large room at once, the remaining tabs lose no link to each other', async () => {
   const tabs = await roomOf(20)
   await clock.pass(1_500)
   for (const { mesh } of tabs.slice(4)) mesh.close()

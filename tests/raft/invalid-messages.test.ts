@@ -68,7 +68,7 @@ function leader(): RaftNode {
   return { ...follower(), role: { name: 'leader', progress, transfer: null, reads: NO_READS, rest: NOT_IDLE, ...times } }
 }
 
-test('R17, G10: a node flags a second leader in the same term as a contradiction', () => {
+test('R17, G10a: a node flags a second leader in the same term as a contradiction', () => {
   const following = receive(follower(), append).node
   expect(receive(following, append).node.isContradicted).toBe(false)
   expect(receive(following, { ...append, from: 'C' }).node.isContradicted).toBe(true)

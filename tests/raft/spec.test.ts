@@ -1,29 +1,37 @@
-/** Checks that SPEC.md and the titles of the core and autopilot tests cite the same rule ids. */
+/** Checks that SPEC.md and the titles of tests cite the same rule ids. */
 import { readFileSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { RULE_IDS, RULES } from '../support/spec-rules.ts'
 
-const SECTIONS = 'ERSMLPQTAI'
-const here = new URL('.', import.meta.url)
-const idsIn = (text: string): string[] => text.match(new RegExp(`\\b[${SECTIONS}][1-9]\\d?\\b`, 'g')) ?? []
-const distinct = (ids: readonly string[]): string[] => [...new Set(ids)].toSorted()
-
+const CORE_RULE = /^[ERSMLPQTAI]\d+$/
 /** A title begins with the ids of its rules, followed by a colon. */
-const TITLE = new RegExp(`['"\`]((?:[${SECTIONS}]\\d+ )*[${SECTIONS}]\\d+)(?: U\\d)?:`, 'g')
+const TITLE = /['"`]((?:[A-Z]\d+[a-z]?,? )*[A-Z]\d+[a-z]?):/g
 
-const rules = [...readFileSync(new URL('../../SPEC.md', here), 'utf8').matchAll(/^\| ([A-Z]\d+) \| (.+) \| (.+) \|$/gm)]
-const quoted = [here, new URL('../autopilot/', here)]
-  .flatMap((folder) => readdirSync(folder).map((file) => new URL(file, folder)))
-  .filter(({ pathname }) => pathname.endsWith('.test.ts'))
-  .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(TITLE)].flatMap(([, ids]) => idsIn(ids!)))
+const groupOf = (id: string): string => id.replace(/[a-z]$/, '')
 
-test('every core rule in SPEC.md has a unique id, a sentence and a source', () => {
-  const ids = rules.map(([, id]) => id!).filter((id) => SECTIONS.includes(id[0]!))
-  expect(ids.length).toBeGreaterThan(80)
-  expect(distinct(ids)).toEqual(ids.toSorted())
-  for (const [, id, rule, source] of rules) expect(`${id} ${rule} ${source}`).toMatch(/^\w+ \S.*\. \S/)
+function citedIn(folder: string): string[] {
+  const root = join(import.meta.dirname, '../..', folder)
+  return readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .flatMap((file) => [...readFileSync(join(root, file), 'utf8').matchAll(TITLE)])
+    .flatMap(([, ids = '']) => ids.split(/,? /))
+}
+
+test('every rule in SPEC.md has a unique id, and either a sentence or parts', () => {
+  expect(RULE_IDS.length).toBeGreaterThan(80)
+  expect([...new Set(RULE_IDS)]).toEqual(RULE_IDS)
+  for (const { id, text } of RULES) {
+    expect(RULE_IDS).toContain(groupOf(id))
+    expect(`${id} ${text}`).toMatch(RULE_IDS.includes(`${id}a`) ? /:$/ : /\.( \(.+\))?$/)
+  }
 })
 
-test('every core rule in SPEC.md leads a test title, and every id in a title is a rule', () => {
-  const ids = rules.map(([, id]) => id!).filter((id) => SECTIONS.includes(id[0]!))
-  expect(distinct(quoted)).toEqual(distinct(ids))
+test('every core rule in SPEC.md, or one of its parts, leads the title of a core or autopilot test', () => {
+  const cited = new Set(['tests/raft', 'tests/autopilot'].flatMap(citedIn).map(groupOf))
+  expect(RULE_IDS.filter((id) => CORE_RULE.test(id) && !cited.has(id))).toEqual([])
+})
+
+test('every id in a test title is a rule in SPEC.md or a part of one', () => {
+  expect(citedIn('tests').filter((id) => !RULE_IDS.includes(id))).toEqual([])
 })

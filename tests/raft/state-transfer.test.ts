@@ -61,7 +61,7 @@ test('I9: members, and nodes that know a leader, ignore a transferred snapshot',
   expect(after(withLeader, lent(6, 4)).node.log.lastIndex).toBe(0)
 })
 
-test("I10: a node that starts from a fetched log never campaigns, and matches the leader's first probe", () => {
+test("I10a: a node that starts from a fetched log never campaigns, and matches the leader's first probe", () => {
   const entries = [members(1, 1, 'A', 'B'), noop(2, 4)]
   const created = start('D', { currentTerm: 4, votedFor: null, entries, commitIndex: 2 }, SETTINGS, { now: 0, random: 0.5 })
   const later = { now: 60_000, random: 0.5 }

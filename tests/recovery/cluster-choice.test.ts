@@ -13,7 +13,7 @@ describe('choosing a cluster', () => {
     expect(chooseCluster({ cluster: 'b', ...HAS_LEADER }, ['b'])).toBe(null)
   })
 
-  test('G5: a tab switches to a cluster with a leader after ten leaderless seconds, or at once if it was never admitted', () => {
+  test('G5a: a tab switches to a cluster with a leader after ten leaderless seconds, or at once if it was never admitted', () => {
     expect(chooseCluster({ cluster: 'a', leaderlessFor: LEADERLESS_MS - 1, isAdmitted: true }, ['b'])).toBe(null)
     expect(chooseCluster({ cluster: 'a', leaderlessFor: LEADERLESS_MS, isAdmitted: true }, ['c', 'b'])).toBe('b')
     expect(chooseCluster({ cluster: 'a', leaderlessFor: 1, isAdmitted: false }, ['b'])).toBe('b')

@@ -80,7 +80,7 @@ test.each([3, 4].flatMap((level) => KINDS.map((kind) => [kind, level] as const))
   },
 )
 
-test.each(KINDS)('G13: the author sees a conflict that a %s recorded, even without the old log', async (kind) => {
+test.each(KINDS)('G13b: the author sees a conflict that a %s recorded, even without the old log', async (kind) => {
   const { fixture, join } = await reconciledBy(kind, CONFLICT_LEVEL)
   const emptied = new Machine()
   emptied.storage.person = fixture.phone.storage.person
@@ -88,7 +88,7 @@ test.each(KINDS)('G13: the author sees a conflict that a %s recorded, even witho
   expect(ben.conflicts).toMatchObject([{ isOwn: true, use: [{ text: 'Meet at 7' }] }])
 })
 
-test("G13: other users see a conflict only while its author is away, and the author's decision closes it everywhere", async () => {
+test("G13b: other users see a conflict only while its author is away, and the author's decision closes it everywhere", async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('keeper', CONFLICT_LEVEL)
   expect(ann.conflicts).toMatchObject([{ isOwn: false, use: [{ text: 'Meet at 7' }] }])
   const ben = await join(fixture.phone, 'ben-again')
@@ -98,14 +98,14 @@ test("G13: other users see a conflict only while its author is away, and the aut
   await fixture.until(() => [ann, ben, reconciler].every(({ replica }) => replica.conflicts.open.length === 0))
 })
 
-test('G13: the author still sees a conflict that another user has dismissed', async () => {
+test('G13b: the author still sees a conflict that another user has dismissed', async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('tab of another person', CONFLICT_LEVEL)
   void ann.decide(ann.conflicts[0]!.id)
   await fixture.until(() => reconciler.conflicts.length === 0)
   expect(shownTexts(await join(fixture.phone, 'ben-again'))).toEqual(['Meet at 7'])
 })
 
-test('G13: a keeper adds the conflicts that it stored at level 4 to the list once the level rises', async () => {
+test('G13d: a keeper adds the conflicts that it stored at level 4 to the list once the level rises', async () => {
   const { fixture, ann, reconciler, third } = await reconciledBy('keeper', 4)
   for (const list of [ann, reconciler]) list.leave()
   const reloaded = await fixture.tab(fixture.laptop, 'ann-again')
@@ -113,7 +113,7 @@ test('G13: a keeper adds the conflicts that it stored at level 4 to the list onc
   await fixture.until(() => shownTexts(reloaded).join() === 'Meet at 7' && fixture.conflictsIn(third).length === 0)
 })
 
-test('G9: a conflict that a browser stored at level 4 is still shown at level 5, until it is decided', async () => {
+test('G9b: a conflict that a browser stored at level 4 is still shown at level 5, until it is decided', async () => {
   const { fixture, ann, reconciler, join } = await reconciledBy('guest', 4)
   const ben = await join(fixture.phone, 'ben-again')
   for (const list of [ann, reconciler, ben]) list.leave()
@@ -130,7 +130,7 @@ test('G9: a conflict that a browser stored at level 4 is still shown at level 5,
   expect([reloaded.conflicts, fixture.conflictsIn(fixture.phone)]).toEqual([[], []])
 })
 
-test('C32: an older build can join a list of new builds after a delete and a forced cluster, because only a conflict raises the level', async () => {
+test('C32c: an older build can join a list of new builds after a delete and a forced cluster, because only a conflict raises the level', async () => {
   const fixture = await BrowsersFixture.open()
   const { laptop, phone } = await fixture.twoVoters()
   const milk = phone.replica.agreed.view().items[0]!

@@ -128,7 +128,7 @@ describe.each([
     ['shorter than', []],
     ['as long as', ['rope', 'salt']],
     ['longer than', ['rope', 'salt', 'stove', 'tea']],
-  ])("G10 R22: both histories are merged if the restored keeper's new log is %s the old one", async (_, later) => {
+  ])("G10c R22: both histories are merged if the restored keeper's new log is %s the old one", async (_, later) => {
     const kept = await KeptList.create()
     const restore = await kept.backUp()
     const ann = new Machine()
@@ -155,7 +155,7 @@ describe.each([
   })
 })
 
-test('G10: an edit that depends on the lost history is not sent to the restored keeper before that history is merged', async () => {
+test('G10b: an edit that depends on the lost history is not sent to the restored keeper before that history is merged', async () => {
   const kept = await KeptList.create()
   const restore = await kept.backUp()
   const ann = new Machine()
@@ -210,7 +210,7 @@ test('G4: a tab can force a new cluster if its only voter is connected, but was 
   await kept.expectAll([returned], 'lamp,map,rope,tent')
 })
 
-test('G10: a diverged node with an empty log is replaced by a new node in the same cluster', async () => {
+test('G10c: a diverged node with an empty log is replaced by a new node in the same cluster', async () => {
   const fixture = await BrowsersFixture.open(100)
   await fixture.tab(fixture.laptop, 'a')
   const newcomer = await fixture.tab(fixture.phone, 'b')

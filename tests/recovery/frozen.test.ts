@@ -49,7 +49,7 @@ class FreezablePage {
   }
 }
 
-test('G5: time during which the page was frozen does not count as leaderless', async () => {
+test('G5a: time during which the page was frozen does not count as leaderless', async () => {
   const fixture = await BrowsersFixture.open(400)
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.submit(laptop, add('milk'))

@@ -35,7 +35,7 @@ function addSection(client: ListClient): readonly CommandResult[] {
   return results
 }
 
-test('C32: the first heading raises a list to level 6, and is readable while it is pending', async () => {
+test('C32a: the first heading raises a list to level 6, and is readable while it is pending', async () => {
   const { fixture, laptop, phone } = await joined(SECTION_LEVEL)
   addSection(phone)
   expect(pendingCommands(phone)[0]?.command).toMatchObject({ text: 'Dairy', heading: true })
@@ -43,7 +43,7 @@ test('C32: the first heading raises a list to level 6, and is readable while it 
   expect([laptop.replica.level, texts(laptop), laptop.replica.agreed.hasHeadings]).toEqual([6, ['cash', 'bags', 'Dairy', 'milk'], true])
 })
 
-test('C32: beside an older member a heading is added as an item, a sort is refused, and later commands are applied', async () => {
+test('C32b: beside an older member a heading is added as an item, a sort is refused, and later commands are applied', async () => {
   const { fixture, phone } = await joined(CONFLICT_LEVEL)
   const results = addSection(phone)
   const sorted = phone.submit(packCommand({ type: 'sort', salt: 0, keys: new Uint8Array() }))
@@ -52,7 +52,7 @@ test('C32: beside an older member a heading is added as an item, a sort is refus
   expect([phone.replica.level, texts(phone)]).toEqual([EAGER_LEVEL, ['cash', 'bags', 'Dairy:', 'milk']])
 })
 
-test('C32: a recorded conflict raises a list to level 5 and no further', async () => {
+test('C32a: a recorded conflict raises a list to level 5 and no further', async () => {
   const { fixture, phone } = await joined(SECTION_LEVEL)
   void phone.submit(packUnion(['a closed conflict'], 0)[0]!)
   await fixture.until(() => phone.replica.conflicts.isClosed('a closed conflict'))

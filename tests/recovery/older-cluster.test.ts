@@ -42,7 +42,7 @@ async function withOlder(fixture: BrowsersFixture, max = 2): Promise<Older> {
   return { laptop, phone, tablet }
 }
 
-test("G5: a tab with a log stays in its own cluster until the other cluster's level allows merging", async () => {
+test("G5a: a tab with a log stays in its own cluster until the other cluster's level allows merging", async () => {
   const fixture = await BrowsersFixture.open()
   const { laptop, phone, tablet } = await withOlder(fixture)
   await phone.forceNewCluster()
@@ -59,7 +59,7 @@ test("G5: a tab with a log stays in its own cluster until the other cluster's le
   expect(phone.host.cluster).toBe(tablet.host.cluster)
 })
 
-test('G5: a tab with an empty log switches at once to a cluster at a lower level, and its edits are agreed', async () => {
+test('G5a: a tab with an empty log switches at once to a cluster at a lower level, and its edits are agreed', async () => {
   const fixture = await BrowsersFixture.open()
   await withOlder(fixture)
   const machine = new Machine()
@@ -93,7 +93,7 @@ test('C21: edits made during a switch to a cluster at a lower level are agreed t
   expect([tablet.replica.level, hidden]).toEqual([PAST_LEVEL - 1, 0])
 })
 
-test('C8, G5: an older tab that would switch to a cluster of newer builds is refused, and keeps its own copy', async () => {
+test('C8, G5b: an older tab that would switch to a cluster of newer builds is refused, and keeps its own copy', async () => {
   const fixture = await BrowsersFixture.open()
   const older = (tab: string): Promise<ListClient> => {
     const options = fixture.options(fixture.laptop, tab)

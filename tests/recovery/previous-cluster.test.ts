@@ -48,14 +48,14 @@ async function withOneVoter(work: () => Promise<void>): Promise<void> {
 }
 
 describe('returning to the previous cluster', () => {
-  test('G5: a browser that loses the other cluster before voting there leads its own again, without a reload', async () => {
+  test('G5c: a browser that loses the other cluster before voting there leads its own again, without a reload', async () => {
     const fixture = await BrowsersFixture.open()
     const { phone, own } = await metBriefly(fixture)
     await fixture.until(() => phone.host.cluster === own && phone.status.role === 'leader')
     expect(await fixture.submit(phone, add('salt'))).toMatchObject({ ok: true })
   })
 
-  test("G5: a browser that reaches another cluster's follower but not its leader returns to its own cluster and stays", async () => {
+  test("G5c: a browser that reaches another cluster's follower but not its leader returns to its own cluster and stays", async () => {
     const fixture = await BrowsersFixture.open()
     const laptop = await fixture.tab(fixture.laptop, 'a')
     await fixture.submit(laptop, add('milk'))
@@ -75,7 +75,7 @@ describe('returning to the previous cluster', () => {
     expect([phone.host.cluster, phone.status.role, phone.isSwitching]).toEqual([own, 'leader', false])
   })
 
-  test('G5: a browser returns to a cluster in which it was only a learner, if it received nothing in the new one', async () => {
+  test('G5c: a browser returns to a cluster in which it was only a learner, if it received nothing in the new one', async () => {
     const fixture = await BrowsersFixture.open(100)
     await withOneVoter(async () => {
       const laptop = await fixture.tab(fixture.laptop, 'a')

@@ -20,7 +20,7 @@ function backup({ journals, nodes }: MemoryStorage): () => void {
 test.each([
   ['a browser', undefined],
   ['a guest', null],
-])('G10: after the sole voter is restored, edits that only %s still has are merged, and both can edit', async (_, locks) => {
+])('G10c: after the sole voter is restored, edits that only %s still has are merged, and both can edit', async (_, locks) => {
   const fixture = await BrowsersFixture.open()
   const laptop = await fixture.tab(fixture.laptop, 'a')
   await fixture.submit(laptop, add('milk'))
@@ -37,7 +37,7 @@ test.each([
   await fixture.until(() => texts(restored).length === 4 && texts(phone).join() === texts(restored).join())
 })
 
-test('G10: edits that a restored device agreed alone are merged, although peers have seen a newer incarnation of its node', async () => {
+test('G10c: edits that a restored device agreed alone are merged, although peers have seen a newer incarnation of its node', async () => {
   const fixture = await BrowsersFixture.open()
   const first = await fixture.tab(fixture.laptop, 'a')
   await fixture.submit(first, add('milk'))

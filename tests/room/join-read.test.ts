@@ -4,7 +4,7 @@ import { frameKind } from '../../shared/wire/envelope.ts'
 import { COUNTER } from './meshed-rooms.ts'
 import { DistantRoom, ROUND_TRIP } from './distant-room.ts'
 
-test('O25: a newcomer opens before admission with the state, all people and the time of the room, and never waits afterwards', async () => {
+test('O25b: a newcomer opens before admission with the state, all people and the time of the room, and never waits afterwards', async () => {
   const distant = await DistantRoom.of(3)
   const { room, atOpening } = await distant.join({ clockAhead: 60_000 })
   expect(atOpening).toMatchObject({ state: { count: 1 }, waiting: null, people: 4, leader: null })
@@ -45,7 +45,7 @@ test('O16: a second call in a newcomer waits for a command that was agreed after
   expect(await distant.settle(again.then(({ state }) => state))).toEqual({ count: 2 })
 })
 
-test('O25, A19: the second member goes on alone if the first one closes its tab half a round trip after the room has opened', async () => {
+test('O25c, A19: the second member goes on alone if the first one closes its tab half a round trip after the room has opened', async () => {
   const distant = await DistantRoom.of(1)
   const second = await distant.join()
   await distant.clock.pass(ROUND_TRIP / 2)

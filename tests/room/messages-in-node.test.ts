@@ -8,7 +8,7 @@ import { startServer } from '../../server/server.ts'
 
 const APP = { start: { note: '' }, commands: { note: (state: { note: string }, note: string) => void (state.note = note) } }
 
-test('O23: members in Node exchange messages, of which their folder holds nothing', async () => {
+test('O23a: members in Node exchange messages, of which their folder holds nothing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'room-'))
   const server = await startServer({ port: 0, host: 'localhost' })
   onTestFinished(() => server.close().then(() => rmSync(folder, { recursive: true })))

@@ -82,7 +82,7 @@ test.each(PATHS)(
   },
 )
 
-test('O23: a message changes no log, and a later newcomer does not get it', async () => {
+test('O23a: a message changes no log, and a later newcomer does not get it', async () => {
   const { rooms, ada, ben } = await two()
   await rooms.clock.pass(12_000)
   const stored = (): string => JSON.stringify([ada, ben].map(({ member }) => member.client.host.main!.log))
@@ -97,7 +97,7 @@ test('O23: a message changes no log, and a later newcomer does not get it', asyn
   expect(onMessage).not.toHaveBeenCalled()
 })
 
-test('O23: a message waits for a busy link, and is dropped after two seconds', async () => {
+test('O23b: a message waits for a busy link, and is dropped after two seconds', async () => {
   const { rooms, ada, ben } = await two()
   for (const end of rooms.network.ends) end.load = 20_000
   ada.room.send('stale')
@@ -109,7 +109,7 @@ test('O23: a message waits for a busy link, and is dropped after two seconds', a
   expect(valuesOf(ben)).toEqual(['fresh'])
 })
 
-test('O23: send delivers frozen copies of plain data up to 4 KiB, and explains what it refuses', async () => {
+test('O23a: send delivers frozen copies of plain data up to 4 KiB, and explains what it refuses', async () => {
   const { rooms, ada, ben } = await two()
   const [points, others] = [[[1, 2]], [null, false, 0, '', 'é'.repeat(2_047)]]
   for (const value of [{ points }, ...others]) ada.room.send(value)
@@ -126,7 +126,7 @@ test('O23: send delivers frozen copies of plain data up to 4 KiB, and explains w
 test.each([
   [512, 1],
   [16, 4_094],
-])('O23: send accepts %i messages of %i characters each second, and throws for one more', async (count, length) => {
+])('O23a: send accepts %i messages of %i characters each second, and throws for one more', async (count, length) => {
   const { rooms, ada, ben } = await two()
   const send = (): void => ada.room.send('x'.repeat(length))
   for (let second = 0; second < 6; second++) {
@@ -137,7 +137,7 @@ test.each([
   expect(ben.received).toHaveLength(6 * count)
 })
 
-test('O23: a receiver drops messages that are malformed, too large, too deep or too frequent', async () => {
+test('O23a: a receiver drops messages that are malformed, too large, too deep or too frequent', async () => {
   const { rooms, ben } = await two()
   const { mesh } = rooms.network.tabs.get('ada')!
   const sendRaw = (...texts: string[]): void => mesh.send('ben', encodeBroadcast(texts.map(encodeUtf8)))

@@ -77,7 +77,7 @@ async function withBackup({ onTestFinished }: TestContext) {
 }
 
 describe.concurrent("an app's folder", { timeout: 60_000 }, () => {
-  test('O5, G10: a seat that was taken after the backup is still taken when its owner opens the room after a restore', async (context) => {
+  test('O5, G10c: a seat that was taken after the backup is still taken when its owner opens the room after a restore', async (context) => {
     const { ann, restart, reopenAnn } = await withBackup(context)
     await ann.leave()
     const app = await restart('restored')

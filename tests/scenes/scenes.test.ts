@@ -3,6 +3,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { RULE_IDS } from '../support/spec-rules.ts'
 import { play } from './language.ts'
 
 const here = new URL('.', import.meta.url)
@@ -10,18 +11,17 @@ const scenes = readdirSync(here)
   .filter((file) => file.endsWith('.scene'))
   .map((file) => ({ file, text: readFileSync(new URL(file, here), 'utf8') }))
 const titled = scenes.map(({ file, text }) => ({ file, text, title: text.slice(2, text.indexOf('\n')) }))
-const rules = new Set([...readFileSync(new URL('../../SPEC.md', here), 'utf8').matchAll(/^\| ([A-Z]\d+) \|/gm)].map(([, id]) => id))
 
 describe('scenes', () => {
   test.each(titled)('$title', async ({ file, text }) => {
-    expect(text).toMatch(/^# ([A-Z]\d+ )*[A-Z]\d+: .+\n/)
+    expect(text).toMatch(/^# ([A-Z]\d+[a-z]? )*[A-Z]\d+[a-z]?: .+\n/)
     expect(text.split('\n').filter((line) => line.startsWith('>')).length).toBeGreaterThan(1)
     await expect(play(text)).toMatchFileSnapshot(file)
   })
 
   test('every id in a scene title is a rule in SPEC.md', () => {
     const ids = titled.flatMap(({ title }) => title.slice(0, title.indexOf(':')).split(' '))
-    expect(ids.filter((id) => !rules.has(id))).toEqual([])
+    expect(ids.filter((id) => !RULE_IDS.includes(id))).toEqual([])
   })
 
   test('playing a scene throws on an unknown or impossible command', () => {

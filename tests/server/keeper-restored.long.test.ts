@@ -8,7 +8,7 @@ import { ended, start } from './fixture.ts'
 
 const isServed = ({ client: { status } }: NodeTab): boolean => status.leader !== null && status.leader !== status.id
 
-test('K10 G10: after a keeper is restored from a backup, an open tab merges its newer edits, and a new tab gets them all from the server', async () => {
+test('K10 G10c: after a keeper is restored from a backup, an open tab merges its newer edits, and a new tab gets them all from the server', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-'))
   ended.push(() => rmSync(folder, { recursive: true }))
   const [keep, backup] = [join(folder, 'lists'), join(folder, 'backup')]

@@ -81,7 +81,7 @@ test('N10: nine browsers connected only through the server relay keep their lead
   expect([violation, reigns]).toEqual([null, 2])
 })
 
-test('N15: twelve browsers in a sparse topology keep their leader', async () => {
+test('N15a: twelve browsers in a sparse topology keep their leader', async () => {
   const { violation, reigns } = await calmSimulation({ browsers: 12, chaos: 20_000 })
   expect([violation, reigns]).toEqual([null, 1])
 })

@@ -31,7 +31,7 @@ test('G9: a conversion that lost a conflict is offered to its author', () => {
   expect(shown).toMatchObject([{ is: 'heading', item: 't0_ada.1', text: 'Dairy', had: true }])
 })
 
-test('G13: the author of a losing edit gets a notice about a conflict that another tab found, until dismissing it', () => {
+test('G13b: the author of a losing edit gets a notice about a conflict that another tab found, until dismissing it', () => {
   const { replica } = new Copy()
   const stateOf = (isOwn: boolean): RecoveryState => {
     const conflicts = [{ id: 'name', what: 'name', use: [{ type: 'rename', name: 'Trip' }], isOwn }]

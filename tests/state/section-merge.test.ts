@@ -94,7 +94,7 @@ test.each<[string, Command, string]>([
   ['deletes the first', { type: 'delete', id: 'ada.1' }, 'bread #Dairy milk #bakery rolls'],
   ['moves the second', { type: 'move', id: 'ben.1', after: null }, '#bakery rolls bread #Dairy milk'],
   ['converts the second', { type: 'convert', id: 'ben.1', heading: false }, '#Bakery bakery bread #Dairy milk rolls'],
-])('C37: a merge keeps the edit of a user who %s heading just before it', (_, command, rows) => {
+])('C37b: a merge keeps the edit of a user who %s heading just before it', (_, command, rows) => {
   const copy = listWith(TWICE)
   const stale = mergeCommands(copy.agreed)
   copy.do('chi', command)
@@ -110,13 +110,13 @@ test('C37: a late add to a merged heading reaches the merged section, and a repe
   expect(merge(copy, commands)).toBe('#Bakery bread rolls pie #Dairy milk')
 })
 
-test('C37: headings that one page repeats or that a user renames are not merged', () => {
+test('C37a: headings that one page repeats or that a user renames are not merged', () => {
   const copy = listWith({ ada: '#Lunch soup #Tuesday #Lunch rice', ben: '#Supper' })
   copy.do('ben', { type: 'edit', id: 'ben.1', revision: 1, text: 'Lunch' })
   expect(mergeCommands(copy.agreed)).toEqual([])
 })
 
-test('C37: a union follows a heading that one cluster merged into a heading that the other cluster merged', () => {
+test('C37c: a union follows a heading that one cluster merged into a heading that the other cluster merged', () => {
   const old = listWith({ chi: '#Bakery pie', ada: '#Bakery bread', ben: '#Bakery rolls' })
   const now = listWith({ ben: '#Bakery rolls', chi: '#Bakery pie' })
   merge(old, mergeCommands(old.agreed).slice(0, 2), 'ada')
@@ -156,7 +156,7 @@ test('C37: after any adds, merges and unions in three clusters, each item is und
   fc.assert(property, { numRuns: 200 })
 })
 
-test('C37: a heading that a program repeats from another page stays, also when the list is opened again', async () => {
+test('C37a: a heading that a program repeats from another page stays, also when the list is opened again', async () => {
   const { fixture, laptop, phone } = await twoPages()
   laptop.type('#Lunch soup #Tuesday')
   await fixture.pass(3_000)
@@ -169,7 +169,7 @@ test('C37: a heading that a program repeats from another page stays, also when t
   expect(reloaded.rows()).toBe('#Lunch soup #Tuesday #Lunch #Supper')
 })
 
-test('C37: a plan that repeats a heading keeps its structure when another page adds that heading too', () => {
+test('C37a: a plan that repeats a heading keeps its structure when another page adds that heading too', () => {
   const plan = '#Monday #Lunch soup #Tuesday #Lunch rice'
   expect(merge(listWith({ ben: plan, ada: '#Lunch pie #Tuesday' }))).toBe(`${plan} #Lunch pie #Tuesday`)
 })

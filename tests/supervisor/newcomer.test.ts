@@ -139,7 +139,7 @@ describe('a newcomer that fetched its state from a member of an abandoned cluste
     return { fixture, on: forced, member, newcomer }
   }
 
-  test('G9 G13: a conflict whose author is away is recorded once and shown on every connected page', async () => {
+  test('G9 G13b: a conflict whose author is away is recorded once and shown on every connected page', async () => {
     const { fixture, on: forced, member, newcomer } = await abandonedCluster()
     fixture.laptop.net.get('c')!.heal()
     await fixture.until(() => [member, newcomer].every((one) => one.host.cluster === forced.host.cluster && !one.isSwitching))

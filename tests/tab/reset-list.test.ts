@@ -5,7 +5,7 @@ import { ListClient } from '../../shared/list-client/list-client.ts'
 import { packCommand } from '../../shared/wire/commands.ts'
 import { Machine, ROOM } from '../supervisor/machine.ts'
 
-test('G10: a fresh copy retires the nodes that no other tab runs, and keeps their list and the outbox', async () => {
+test('G10d: a fresh copy retires the nodes that no other tab runs, and keeps their list and the outbox', async () => {
   const machine = await Machine.withList()
   await machine.newcomer('second')
   await machine.newcomer('elsewhere')
