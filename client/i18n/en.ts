@@ -343,7 +343,7 @@ export const en = {
     reminder: (link: string) => `Could you open our list for a moment? I can join as soon as you have it open: ${link}`,
   },
 
-  /** Texts about the keeper. `gives` is shown before the server keeps the list, `gave` while it does. */
+  /** Texts about the keeper. `keepHelp` is shown before the server keeps the list, `keepsHelp` while it does. */
   server: {
     keep: 'Keep it on this server, too',
     keepHelp: 'It stays available when nobody has it open, and edits do not wait for offline devices. Whoever runs the server can read it.',
