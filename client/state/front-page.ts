@@ -1,8 +1,9 @@
 /** Builds the front page's summaries of the lists stored in this browser. */
-import { factIn, storedSuccessor } from '../../shared/list-client/link-records.ts'
+import { storedSuccessor } from '../../shared/list-client/link-records.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import { nodesInState } from '../../shared/supervisor/node-state.ts'
 import type { Person as Known } from '../../shared/supervisor/ports.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { Browser } from '../tab/browser.ts'
 import type { Lists } from './list-api.ts'
 import { People } from './people.ts'
@@ -26,8 +27,8 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
   const current = lists.filter((_, at) => successors[at] === null)
   return Promise.all(
     current.map(async ({ room, secret, name, items, pending, agreedAt, onlyHere, members, isKept }): Promise<ListSummary> => {
-      const records = await registry.nodes(room)
-      const nodes = nodesInState(['usable'], records).filter(({ node }) => held.has(nodeLock(node)))
+      const records = splitRecords(await registry.nodes(room))
+      const nodes = nodesInState(['usable'], records.nodes).filter(({ node }) => held.has(nodeLock(node)))
       const boats = nodes.map(({ node }) => ({ tab: node, person: me, leads: false, inTouch: true }))
       return {
         id: room,
@@ -39,7 +40,7 @@ export async function summaries(browser: Browser, me: Person): Promise<readonly 
         boats: boats.length > 0 ? boats : [{ tab: room, person: me, leads: false, inTouch: false }],
         ...new People({ members, onlyHere }).elsewhere(me, isKept),
         latest: null,
-        isReplaced: factIn(records, 'replaced') !== null,
+        isReplaced: records.link.replacedBy !== null,
       }
     }),
   )

@@ -1,6 +1,6 @@
 /** The origin's shared IndexedDB database, which backs the Registry and the Outbox. */
 import type { SaveError } from '../../shared/host/ports.ts'
-import { NotStored, type ListRecord, type NodeRecord } from '../../shared/supervisor/ports.ts'
+import { NotStored, type ListRecord, type RegistryRecord } from '../../shared/supervisor/ports.ts'
 import { BucketNotes } from './bucket-metadata.ts'
 import { UnloadOutbox } from './unload-outbox.ts'
 import {
@@ -22,7 +22,7 @@ export interface OriginSchema extends DBSchema {
   /** `machine` and `person` of this profile. */
   readonly settings: { readonly key: string; readonly value: { readonly id: string; readonly name: string } }
   readonly lists: { readonly key: string; readonly value: ListRecord }
-  readonly nodes: { readonly key: string; readonly value: NodeRecord; readonly indexes: { readonly room: string } }
+  readonly nodes: { readonly key: string; readonly value: RegistryRecord; readonly indexes: { readonly room: string } }
   /** By room, session, seq. */
   readonly commands: { readonly key: [string, string, number]; readonly value: Uint8Array }
   /** The highest settled sequence number, by room and session. */
@@ -140,7 +140,7 @@ async function restore(database: IDBDatabase, notes: Awaited<ReturnType<BucketNo
   transaction.objectStore('settings').put({ id: first.machine, name: '' }, 'machine')
   for (const { node, room, secret, name } of notes) {
     const list: ListRecord = { room, secret, name, visitedAt: 0, items: 0, pending: 0, agreedAt: null }
-    const record: NodeRecord = { node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }
+    const record: RegistryRecord = { node, room, lastTerm: 0, lastIndex: 0, incarnation: 1, retired: false }
     transaction.objectStore('lists').put(list)
     transaction.objectStore('nodes').put(record)
   }

@@ -1,7 +1,8 @@
 /** The Registry adapter: this browser's index of lists and nodes, and its identity, in the origin's database. */
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
 import { nodesInState } from '../../shared/supervisor/node-state.ts'
-import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
+import type { ListRecord, RegistryRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import { randomId } from '../../shared/adapters/random-id.ts'
 import { startingWith, type OriginDatabase, type OriginTransaction } from './origin-database.ts'
 
@@ -55,11 +56,11 @@ export class DatabaseRegistry implements Registry {
     })
   }
 
-  nodes(room: string): Promise<readonly NodeRecord[]> {
+  nodes(room: string): Promise<readonly RegistryRecord[]> {
     return this.#database.read(['nodes'], (transaction) => transaction.objectStore('nodes').index('room').getAll(room))
   }
 
-  putNode(record: NodeRecord): Promise<void> {
+  putNode(record: RegistryRecord): Promise<void> {
     return this.#database.write(['nodes'], async (transaction) => {
       const put = transaction.objectStore('nodes').put(record)
       transaction.commit()
@@ -76,7 +77,8 @@ export class DatabaseRegistry implements Registry {
   }
 
   async #writeNotes({ room, secret, name }: ListRecord): Promise<void> {
-    const [machine, nodes] = await Promise.all([this.machine(), this.nodes(room)])
+    const [machine, stored] = await Promise.all([this.machine(), this.nodes(room)])
+    const { nodes } = splitRecords(stored)
     for (const { node } of nodesInState(['usable'], nodes)) await this.#database.notes.write(node, { room, secret, name, machine })
   }
 

@@ -6,6 +6,7 @@ import type { Clock } from '../../shared/host/ports.ts'
 import type { Status } from '../../shared/host/status.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { ListRecord } from '../../shared/supervisor/ports.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import { majorityOf } from '../../shared/raft/quorum.ts'
 import type { Browser } from './browser.ts'
 import { openList } from './open-list.ts'
@@ -37,8 +38,8 @@ export async function leaveAfterStop(browser: Browser, secret: string, open: Ope
 
 /** Opens a closed list only to leave it. Does nothing if another tab of this browser has it open. */
 export async function leaveClosedList(browser: Browser, { room, secret }: Pick<ListRecord, 'room' | 'secret'>): Promise<void> {
-  const [nodes, held] = await Promise.all([browser.registry.nodes(room), browser.locks?.held()])
-  if (nodes.some(({ node }) => held?.has(nodeLock(node)) === true)) return
+  const [records, held] = await Promise.all([browser.registry.nodes(room), browser.locks?.held()])
+  if (splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return
   await leaveList(browser, await openList(browser, secret, () => {}, {}))
 }
 

@@ -1,11 +1,11 @@
 /** Connects an open list to the keeper on its server. When the link is replaced, the server deletes the old list and keeps the new one. */
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
 import { KeepRequests } from '../../shared/keeper/keep-requests.ts'
-import { factIn, removeFact } from '../../shared/list-client/link-records.ts'
 import type { LinkOptions } from '../../shared/list-client/link-replacement.ts'
 import type { ListClient } from '../../shared/list-client/list-client.ts'
 import type { KeepRequest, KeepStatus } from '../../shared/signaling.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import { removeFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { createPracticeSecret, createSecret, isPractice } from '../../shared/wire/share-link.ts'
 import type { LazyMesh } from '../network/lazy-mesh.ts'
@@ -67,7 +67,7 @@ export class ServerLink {
     void registry
       .nodes(this.#room)
       .then((records) => {
-        this.#predecessor = factIn(records, 'kept predecessor')
+        this.#predecessor = splitRecords(records).link.keptPredecessor
         this.update()
       })
       .catch(() => {}) // The next page load reads it again.
@@ -98,6 +98,6 @@ export class ServerLink {
     this.#isAsking = true
     if (decidedAt === undefined && !(await control.request(true))) return
     this.#predecessor = null
-    await removeFact(this.#ports.registry, this.#room, 'kept predecessor').catch(() => {}) // The next page load finds the decision.
+    await removeFact(this.#ports.registry, this.#room, 'keptPredecessor').catch(() => {}) // The next page load finds the decision.
   }
 }

@@ -163,7 +163,8 @@
     {:else}
       <div class="clock">
         <span role="timer" dir="ltr" aria-label={VIEWER.clock} aria-hidden={isPlaying}>{clock(playhead.at)}</span>
-        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{VIEWER.fullSpeed}</button>
+        <button type="button" aria-pressed={playhead.isFast} onclick={() => (playhead.isFast = !playhead.isFast)}>{VIEWER.fullSpeed}</button
+        >
         {#if place === 'window'}{@render messagesButton()}{/if}
       </div>
       <div class="legend"><Legend {frame} /></div>

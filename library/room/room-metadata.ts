@@ -2,6 +2,7 @@
 import { forgetList } from '../../client/tab/delete-list.ts'
 import { nodeLock } from '../../shared/supervisor/held-locks.ts'
 import type { SupervisorPorts } from '../../shared/supervisor/options.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import { openAt, type Notes } from './known-people.ts'
 
 const KEY = /^flotilla-room(@[^:]*|):(.*)/
@@ -19,8 +20,8 @@ export async function forgetUnused(portsOf: (scope: string) => SupervisorPorts):
     const [, scope = '', room] = KEY.exec(key) ?? []
     if (room === undefined || Date.now() - openAt(localStorage.getItem(key)) < EXPIRY_MS) continue
     const ports = portsOf(scope)
-    const [nodes, held] = await Promise.all([ports.registry.nodes(room), ports.locks?.held()])
-    if (nodes.some(({ node }) => held?.has(nodeLock(node)) === true)) continue
+    const [records, held] = await Promise.all([ports.registry.nodes(room), ports.locks?.held()])
+    if (splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) continue
     await forgetList(ports, room)
     localStorage.removeItem(key)
   }

@@ -5,10 +5,10 @@
 import type { Millis } from '../../shared/host/ports.ts'
 import { decideOn, FINAL_STOP, isNewer, newest, type KeepDecision } from '../../shared/keeper/decision.ts'
 import { HAND_OVER_WITHIN, STOP_WITHIN } from '../../shared/keeper/headless-member.ts'
-import { factIn } from '../../shared/list-client/link-records.ts'
 import type { MarkerStore } from '../../shared/marker-store.ts'
 import { lastOf, readJournal } from '../../shared/supervisor/stored-log.ts'
 import { stateOf } from '../../shared/supervisor/node-state.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { KeepRequest, KeepStatus, SignalingRefusal } from '../../shared/signaling.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { markerId } from '../../shared/wire/link-marker.ts'
@@ -339,7 +339,7 @@ export class Keeper implements ListKeeper {
   async #delete(room: string): Promise<void> {
     // Wait for the registry write that the list made when it closed.
     await this.#storage.settled()
-    for (const { node } of await this.#registry.nodes(room)) await this.#disk.remove(node)
+    for (const key of splitRecords(await this.#registry.nodes(room)).contentKeys) await this.#disk.remove(key)
     await this.#registry.forgetList(room)
   }
 
@@ -353,7 +353,7 @@ export class Keeper implements ListKeeper {
   /** Finishes failed or interrupted Stops and replacements, and forgets lists whose data never arrived. Never rejects. */
   async #sweep(): Promise<void> {
     for (const room of this.#secrets.keys())
-      if (factIn(await this.#registry.nodes(room).catch(() => []), 'replaced') !== null) await this.#stopReplaced(room)
+      if (splitRecords(await this.#registry.nodes(room).catch(() => [])).link.replacedBy !== null) await this.#stopReplaced(room)
     for (const [room, { remains }] of this.#decisions.all)
       if (remains === 'pending') await this.#requests.run(room, () => this.#finishStop(room))
     for (const room of this.#awaited.keys())
@@ -400,15 +400,17 @@ export class Keeper implements ListKeeper {
   /** False only if every journal of the list is missing or provably empty. The registry's hints may be seconds behind. */
   async #hasArrived(room: string): Promise<boolean> {
     if (!this.#awaited.has(room)) return true
-    const nodes = await this.#registry.nodes(room).catch(() => null)
-    if (nodes === null) return true
+    const stored = await this.#registry.nodes(room).catch(() => null)
+    if (stored === null) return true
+    const { nodes, hasOnlyNodes } = splitRecords(stored)
+    let isEmpty = hasOnlyNodes
     for (const record of nodes) {
+      if (!isEmpty) break
       const read = record.lastIndex === 0 && stateOf(record) === 'usable' ? await readJournal(this.#disk, record.node) : null
-      if (read !== null && (read.ok ? lastOf(read.value).lastIndex === 0 : read.error === 'missing')) continue
-      this.#awaited.delete(room)
-      return true
+      isEmpty = read !== null && (read.ok ? lastOf(read.value).lastIndex === 0 : read.error === 'missing')
     }
-    return false
+    if (!isEmpty) this.#awaited.delete(room)
+    return !isEmpty
   }
 
   /** Runs a storage change and logs a failure as `event`. Then notifies the tabs in `room` of the list's status. */

@@ -2,9 +2,9 @@
  * The keeper's Registry adapter, which indexes the kept lists and their nodes as JSON records. A damaged record affects only its own list.
  */
 import { randomId } from '../../shared/adapters/random-id.ts'
-import { conflictsOf } from '../../shared/recovery/node-records.ts'
 import type { MachineId, NodeId } from '../../shared/host/ports.ts'
-import type { ListRecord, NodeRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
+import type { ListRecord, RegistryRecord, Person, Registry } from '../../shared/supervisor/ports.ts'
+import { conflictsKey } from '../../shared/supervisor/records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { isSecret } from '../../shared/wire/share-link.ts'
 import type { KeyChange, KeeperStorage } from './storage.ts'
@@ -65,18 +65,18 @@ export class KeeperRegistry implements Registry {
     this.#storage.problems.resolve('damaged-list', room)
   }
 
-  async nodes(room: string): Promise<readonly NodeRecord[]> {
+  async nodes(room: string): Promise<readonly RegistryRecord[]> {
     return (await this.#storage.under(nodesOf(room))).flatMap(([node, value]) => {
       const record = readNodeRecord(room, node, value)
       if (record !== null) return record
       this.#storage.problems.warn('damaged-record', 'the record of a node cannot be read, so its journal decides', room)
-      if (node.startsWith(conflictsOf(''))) return []
+      if (node.startsWith(conflictsKey(''))) return []
       // Substitute hints for the damaged record. `lastIndex` is 1 because 0 would claim that the journal is empty.
       return { node, room, lastTerm: 0, lastIndex: 1, incarnation: 0, retired: false }
     })
   }
 
-  putNode(record: NodeRecord): Promise<void> {
+  putNode(record: RegistryRecord): Promise<void> {
     const { node, room } = record
     return this.#storage.write([put(nodesOf(room) + node, record), put(roomOf(node), room)])
   }
@@ -124,10 +124,12 @@ export function readListRecord(room: string, value: Uint8Array): ListRecord | nu
 }
 
 /** Parses a node record. Returns null if it is damaged. */
-export function readNodeRecord(room: string, node: NodeId, value: Uint8Array): NodeRecord | null {
-  const record: Unchecked<NodeRecord> = fieldsOf(value)
+export function readNodeRecord(room: string, node: NodeId, value: Uint8Array): RegistryRecord | null {
+  const record: Unchecked<RegistryRecord> = fieldsOf(value)
   const hasNumbers = [record.lastTerm, record.lastIndex, record.incarnation].every((field) => typeof field === 'number')
-  return record.room === room && record.node === node && hasNumbers && typeof record.retired === 'boolean' ? (record as NodeRecord) : null
+  return record.room === room && record.node === node && hasNumbers && typeof record.retired === 'boolean'
+    ? (record as RegistryRecord)
+    : null
 }
 
 function fieldsOf(value: Uint8Array): Readonly<Record<string, unknown>> {

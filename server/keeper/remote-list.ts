@@ -2,9 +2,9 @@
 import { signalingAt } from '../../shared/adapters/signaling-client.ts'
 import type { Clock, Millis } from '../../shared/host/ports.ts'
 import { FINAL_STOP } from '../../shared/keeper/decision.ts'
-import { factIn, isLinkRecord, putFact } from '../../shared/list-client/link-records.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import type { EditSecret } from '../../shared/wire/share-link.ts'
+import { putFact, splitRecords } from '../../shared/supervisor/records.ts'
 import { reasonOf } from '../log.ts'
 import { CLOSE_REASON_TEXTS } from './open-lists.ts'
 import type { KeeperPorts } from './ports.ts'
@@ -67,12 +67,12 @@ export class RemoteList {
   async #connect(): Promise<boolean> {
     const { server, secret, clock, openPorts } = this.#options
     const { ports, release } = openPorts()
-    const nodes = await ports.registry.nodes(keysOf(secret).room).finally(release)
+    const records = await ports.registry.nodes(keysOf(secret).room).finally(release)
     const deadline = clock.now() + CONNECT_WITHIN
     for (;;) {
       const failure = await server.probe()
       if (failure !== null) this.#report({ is: 'unreachable', why: failure.why })
-      if (failure === null || nodes.length > 0) return true
+      if (failure === null || records.length > 0) return true
       if (failure.isFinal || clock.now() >= deadline) return false
       await this.#sleep(CHECK_EVERY)
     }
@@ -107,12 +107,12 @@ export class RemoteList {
   /** Deletes a closed list whose link was replaced. Only that fact stays, so the member can still tell it to devices with the old link. */
   async #deleteIfReplaced({ ports: { registry, disk } }: KeeperPorts): Promise<boolean> {
     const { room } = keysOf(this.#options.secret)
-    const records = await registry.nodes(room)
-    const successor = factIn(records, 'replaced')
+    const { link, contentKeys } = splitRecords(await registry.nodes(room))
+    const successor = link.replacedBy
     if (successor === null) return false
-    for (const record of records) if (!isLinkRecord(record)) await disk.remove(record.node)
+    for (const key of contentKeys) await disk.remove(key)
     await registry.forgetList(room)
-    await putFact(registry, room, 'replaced', successor)
+    await putFact(registry, room, 'replacedBy', successor)
     await this.#options.purge()
     this.#report({ is: 'replaced' })
     return true

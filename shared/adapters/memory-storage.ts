@@ -3,7 +3,7 @@
  * browser profile outlives its pages.
  */
 import type { Clock, Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
-import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
+import type { ListRecord, RegistryRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
 import { randomId } from './random-id.ts'
 
@@ -19,7 +19,7 @@ export function portsInMemory<C extends Clock>(clock: C): SupervisorPorts & { re
 export class MemoryStorage {
   readonly journals = new Map<NodeId, Records>()
   readonly lists = new Map<string, ListRecord>()
-  readonly nodes = new Map<NodeId, NodeRecord>()
+  readonly nodes = new Map<NodeId, RegistryRecord>()
   /** By room, then by session. */
   readonly outbox = new Map<string, Map<string, MemorySession>>()
   machine: MachineId | null = null
@@ -157,11 +157,11 @@ export class MemoryRegistry implements Registry {
     for (const { node, room: of } of this.#storage.nodes.values()) if (of === room) this.#storage.nodes.delete(node)
   }
 
-  async nodes(room: string): Promise<readonly NodeRecord[]> {
+  async nodes(room: string): Promise<readonly RegistryRecord[]> {
     return [...this.#storage.nodes.values()].filter((record) => record.room === room)
   }
 
-  async putNode(record: NodeRecord): Promise<void> {
+  async putNode(record: RegistryRecord): Promise<void> {
     this.#storage.nodes.set(record.node, { ...record })
   }
 

@@ -8,6 +8,7 @@ import type { Disk, JournalRecord, NodeId } from '../host/ports.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import { replay } from '../wire/journal-replay.ts'
@@ -44,9 +45,8 @@ export class ListRepair {
   /** Call before the list is opened. Retires the nodes with a damaged journal. Safe to repeat after a crash. */
   async inspect(): Promise<void> {
     const { disk, registry } = this.#ports
-    for (const record of await registry.nodes(this.#room)) {
-      const state = stateOf(record)
-      if (state === 'conflicts' || (state === 'retired' && record.isIn === true)) continue
+    for (const record of splitRecords(await registry.nodes(this.#room)).nodes) {
+      if (stateOf(record) === 'retired' && record.isIn === true) continue
       const records = await readRecords(disk, record.node)
       // A reconciled journal is deleted before its record, so a missing one is damage only if the list turns out to need its vote.
       if (records.length === 0) continue

@@ -2,54 +2,49 @@
  * Stores in the browser's registry the conflicts that the list cannot record (for example below level 5), until the user resolves them.
  * They have their own registry record, because a tab that returns to an old node rewrites that node's record.
  */
-import { conflictsOf, findRecord } from '../recovery/node-records.ts'
 import type { NodeId } from '../host/ports.ts'
-import type { NodeRecord, Registry } from '../supervisor/ports.ts'
+import type { Registry } from '../supervisor/ports.ts'
+import {
+  conflictsKey,
+  findConflicts,
+  putConflicts,
+  removeConflicts,
+  splitRecords,
+  updateConflicts,
+  type ConflictsRecord,
+  type FoundConflicts,
+} from '../supervisor/records.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { Conflict, RecordedConflict } from '../list/conflicts.ts'
 import type { List } from '../list/list.ts'
-import type { Index } from '../raft/types.ts'
 import { isSessionOf } from '../replica/session-name.ts'
-import type { ClusterId } from '../wire/envelope.ts'
 import { recordOf } from './conflict-plan.ts'
-
-interface Compared {
-  /** The cluster in which the list continues. */
-  readonly cluster: ClusterId | null
-  /** The index of the old copy's last entry. */
-  readonly lastIndex: Index
-  readonly conflicts: readonly Conflict[]
-  /** True if all of the copy's other changes are in the list. */
-  readonly isIn: boolean
-}
 
 /**
  * Stores the conflicts found in the copy of `node`. Earlier ones are preserved: once the rest of a copy is merged, a new comparison no
  * longer finds them.
  */
-export async function storeConflicts(registry: Registry, room: string, node: NodeId, compared: Compared): Promise<void> {
-  const { cluster, lastIndex, conflicts, isIn } = compared
-  const before = await findRecord(registry, room, conflictsOf(node))
-  const isOld = before?.isIn === true && before.lastIndex === lastIndex && before.cluster === (cluster ?? undefined)
+export async function storeConflicts(registry: Registry, room: string, node: NodeId, found: FoundConflicts<Conflict>): Promise<void> {
+  const { cluster, lastIndex, conflicts } = found
+  const before = await findConflicts(registry, room, node)
+  const isOld = before?.isMerged === true && before.lastIndex === lastIndex && before.cluster === cluster
   if (isOld || (before === undefined && conflicts.length === 0)) return
-  const clashes = unique([...storedIn(before), ...conflicts])
-  const place = { node: conflictsOf(node), room, lastTerm: 0, lastIndex, incarnation: 1, retired: true }
-  await registry.putNode({ ...place, cluster: cluster ?? undefined, clashes, isIn })
+  await putConflicts(registry, room, node, { ...found, conflicts: unique([...storedIn(before), ...conflicts]) })
 }
 
 /** The stored conflicts that can be shown, because the rest of their copies has been merged. */
-export function conflictsIn(stored: readonly NodeRecord[]): readonly Conflict[] {
-  return unique(stored.flatMap(({ clashes, isIn }) => (isIn === true ? storedIn({ clashes }) : [])))
+export function conflictsIn(records: readonly ConflictsRecord[]): readonly Conflict[] {
+  return unique(records.filter(({ isMerged }) => isMerged).flatMap(storedIn))
 }
 
 /** Removes a resolved conflict. Its record stays for as long as the copy may be compared again. */
 export async function forgetConflict(registry: Registry, room: string, conflict: string): Promise<void> {
-  const stored = await registry.nodes(room)
-  for (const record of stored) {
-    const clashes = record.clashes?.filter(({ id }) => id !== conflict)
-    if (clashes === undefined || clashes.length === record.clashes!.length) continue
-    const isOver = clashes.length === 0 && !stored.some(({ node }) => conflictsOf(node) === record.node)
-    await (isOver ? registry.removeNode(record.node) : registry.putNode({ ...record, clashes }))
+  const stored = splitRecords(await registry.nodes(room))
+  for (const record of stored.conflicts) {
+    const conflicts = record.conflicts.filter(({ id }) => id !== conflict)
+    if (conflicts.length === record.conflicts.length) continue
+    const isOver = conflicts.length === 0 && !stored.contentKeys.some((key) => conflictsKey(key) === record.key)
+    await (isOver ? removeConflicts(registry, record) : updateConflicts(registry, record, { conflicts }))
   }
 }
 
@@ -71,8 +66,8 @@ export function asRecorded(stored: Conflict | RecordedConflict): RecordedConflic
   return recordOf(stored, by.startsWith('none of ') ? [] : by.split(', '))
 }
 
-function storedIn(record: Pick<NodeRecord, 'clashes'> | undefined): readonly Conflict[] {
-  return (record?.clashes ?? []) as readonly Conflict[] // Only this file writes `clashes`.
+function storedIn(record: ConflictsRecord | undefined): readonly Conflict[] {
+  return (record?.conflicts ?? []) as readonly Conflict[] // Only this file stores conflicts.
 }
 
 function unique(conflicts: readonly Conflict[]): readonly Conflict[] {

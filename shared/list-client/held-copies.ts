@@ -1,13 +1,12 @@
 /**
  * Holds the copies from a list's earlier links that have other people's edits, until the user accepts or declines those (G25). Each is the
- * journal of a node that never runs. Its record has the shape of an empty conflicts record, which every build leaves alone. The answer
- * hands the node to the reconciler, which merges and deletes it.
+ * journal of a node that never runs. The answer hands the node to the reconciler, which merges and deletes it.
  */
 import type { Millis, NodeId } from '../host/ports.ts'
-import { findRecord } from '../recovery/node-records.ts'
 import { createSeededNode } from '../supervisor/create-node.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { NodeRecord, Person } from '../supervisor/ports.ts'
+import type { Person } from '../supervisor/ports.ts'
+import { findHeldCopy, putHeldCopy, splitRecords, type HeldCopyRecord, type RecordsByKind } from '../supervisor/records.ts'
 import { readJournal, replayLog, storedLog } from '../supervisor/stored-log.ts'
 import { ListReplica } from './list-replica.ts'
 import { withheldChanges, type WithheldChange } from './withheld-changes.ts'
@@ -35,8 +34,6 @@ interface HeldCopy {
 /** While a copy is held, another tab may answer, and its authors may bring their edits themselves. */
 const POLL_MS: Millis = 1_000
 const LOCK_TIMEOUT_MS: Millis = 5_000
-
-export const isHeld = ({ heldFor }: NodeRecord): boolean => heldFor !== undefined
 
 export class HeldCopies {
   /** Null if there is nothing to ask. The same object until it changes. */
@@ -66,7 +63,7 @@ export class HeldCopies {
     if (created?.ok !== true) throw new Error('the old copy was not stored')
     created.value.journal.close()
     const place = { node: identity.node, room, cluster, lastTerm: 1, lastIndex: replica.lastApplied, incarnation: 1 }
-    await registry.putNode({ ...place, retired: true, clashes: [], heldFor: people })
+    await putHeldCopy(registry, place, people)
   }
 
   /** The first answer of any tab counts. Rejects if storage fails, and the request then stays. */
@@ -76,10 +73,9 @@ export class HeldCopies {
     if (!lock) throw new Error('another tab holds the lock')
     try {
       for (const node of copies) {
-        const record = await findRecord(registry, room, node)
-        if (record === undefined || !isHeld(record)) continue
-        const { clashes: _clashes, heldFor: _people, ...rest } = record
-        await registry.putNode({ ...rest, isCopied: true, isFormer: true, merges: isAccepted ? 'all' : 'own' })
+        const held = await findHeldCopy(registry, room, node)
+        if (held === undefined) continue
+        await registry.putNode({ ...held.record, isCopied: true, isFormer: true, merges: isAccepted ? 'all' : 'own' })
       }
     } finally {
       lock.release()
@@ -90,14 +86,14 @@ export class HeldCopies {
   }
 
   /** The changes in these held copies. Null until all have been compared with the list. */
-  changesIn(held: readonly NodeRecord[]): readonly WithheldChange[] | null {
-    const changes = held.map(({ node }) => this.#copies.get(node)?.compared?.changes)
+  changesIn(held: readonly HeldCopyRecord[]): readonly WithheldChange[] | null {
+    const changes = held.map(({ record }) => this.#copies.get(record.node)?.compared?.changes)
     return changes.every((some) => some !== undefined) ? changes.flat() : null
   }
 
   /** Call with the list's registry records whenever they are read. */
-  handleRecords(records: readonly NodeRecord[]): void {
-    if (this.#cancelPoll === null && records.some(isHeld)) this.#pollAfter(0)
+  handleRecords({ heldCopies }: RecordsByKind): void {
+    if (this.#cancelPoll === null && heldCopies.length > 0) this.#pollAfter(0)
   }
 
   close(): void {
@@ -121,11 +117,11 @@ export class HeldCopies {
   async #update(): Promise<boolean> {
     const { registry, room } = this.#options
     const person = await registry.person()
-    const records = (await registry.nodes(room)).filter(isHeld)
-    for (const node of this.#copies.keys()) if (!records.some((record) => record.node === node)) this.#copies.delete(node)
-    for (const { node, heldFor: people = [] } of records.filter((record) => !this.#copies.has(record.node))) {
-      const read = await this.#read(node)
-      this.#copies.set(node, read && { replica: read.replica, people, compared: null })
+    const { heldCopies } = splitRecords(await registry.nodes(room))
+    for (const node of this.#copies.keys()) if (!heldCopies.some(({ record }) => record.node === node)) this.#copies.delete(node)
+    for (const { record, people } of heldCopies.filter((held) => !this.#copies.has(held.record.node))) {
+      const read = await this.#read(record.node)
+      this.#copies.set(record.node, read && { replica: read.replica, people, compared: null })
     }
     const list = this.#client.currentReplica
     const index = list.lastApplied
@@ -135,7 +131,7 @@ export class HeldCopies {
     this.#publish()
     const settled = [...this.#copies].flatMap(([node, copy]) => (copy === null || copy.compared?.changes.length === 0 ? node : []))
     if (settled.length > 0) await this.answer(settled, false)
-    return records.length > 0
+    return heldCopies.length > 0
   }
 
   #publish(): void {

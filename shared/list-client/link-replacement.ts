@@ -4,12 +4,13 @@
  */
 import type { Millis, Result } from '../host/ports.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { NodeRecord, OutboxSession } from '../supervisor/ports.ts'
+import type { OutboxSession } from '../supervisor/ports.ts'
+import { putFact, removeFact, splitRecords, type LinkFacts } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import { createMarker, type MarkerPort } from '../wire/link-marker.ts'
 import { successorId, successorToken } from '../wire/link-proofs.ts'
 import { FinalEntry } from './final-entry.ts'
-import { factIn, putFact, removeFact, storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
+import { storedSuccessor, UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { MarkerExchange } from './marker-exchange.ts'
 import { PredecessorMerger, type MergedList, type MergingClient } from './predecessors.ts'
@@ -109,11 +110,11 @@ export class LinkReplacement {
     if (this.#client.replica.lastApplied === 0) return { ok: false, error: 'storage' }
     try {
       this.#newSecret = await this.#exclusively(async () => {
-        const stored = factIn(await registry.nodes(room), 'new secret') ?? this.#newSecret
+        const stored = splitRecords(await registry.nodes(room)).link.newSecret ?? this.#newSecret
         if (stored !== null) return stored
         const secret = link.createSecret()
-        if (link.isKept()) await putFact(registry, keysOf(secret).room, 'kept predecessor', link.secret)
-        await putFact(registry, room, 'new secret', secret)
+        if (link.isKept()) await putFact(registry, keysOf(secret).room, 'keptPredecessor', link.secret)
+        await putFact(registry, room, 'newSecret', secret)
         return secret
       })
     } catch {
@@ -151,11 +152,11 @@ export class LinkReplacement {
     this.#replaced.learn(UNKNOWN_SUCCESSOR)
   }
 
-  /** Call with the list's registry records whenever they are read. */
-  handleRecords(records: readonly NodeRecord[]): void {
-    this.#replaced.handleRecords(records)
-    this.#markers?.publish(storedMarkers(records))
-    this.#newSecret ??= factIn(records, 'new secret')
+  /** Call with the link's stored facts whenever they are read. */
+  handleFacts(facts: LinkFacts): void {
+    this.#replaced.handleFacts(facts)
+    this.#markers?.publish(storedMarkers(facts))
+    this.#newSecret ??= facts.newSecret
   }
 
   /** Call whenever the client may have changed, also within a node's step. */
@@ -217,7 +218,7 @@ export class LinkReplacement {
     this.#replaced.update()
     if (link === null) return
     if (this.isReplaced) this.#finalEntry.withdraw(this.#client.host)
-    this.handleRecords(await registry.nodes(room))
+    this.handleFacts(splitRecords(await registry.nodes(room)).link)
     if (this.#isClosed) return
     const secret = this.#newSecret
     if (!this.isReplaced) {
@@ -250,7 +251,7 @@ export class LinkReplacement {
     const successor = await storedSuccessor(registry, room)
     if (successor !== null && this.#successor === null) {
       const marker = createMarker(oldSecret, this.#replaced.successor ?? UNKNOWN_SUCCESSOR)
-      await storeMarkers(registry, keysOf(successor).room, [...storedMarkers(await registry.nodes(room)), marker])
+      await storeMarkers(registry, keysOf(successor).room, [...storedMarkers(splitRecords(await registry.nodes(room)).link), marker])
     }
     this.#successor = successor
   }
@@ -271,12 +272,12 @@ export class LinkReplacement {
     if (isFinal ? !this.#replaced.isKnownToMembers && waited < ANNOUNCE_MS : waited < FINAL_ENTRY_MS) return
     const old = isFinal ? this.#client.currentReplica : this.#client.replica
     await this.#exclusively(async () => {
-      const records = await registry.nodes(room)
-      if (factIn(records, 'new secret') === null) return
-      await putFact(registry, room, 'replaced', successorId(secret))
+      const { newSecret } = splitRecords(await registry.nodes(room)).link
+      if (newSecret === null) return
+      await putFact(registry, room, 'replacedBy', successorId(secret))
       await storeSuccessor(this.#options, old, secret, predecessorsAfter(old, oldSecret, secret))
-      await putFact(registry, room, 'successor', keysOf(secret).room)
-      await removeFact(registry, room, 'new secret')
+      await putFact(registry, room, 'successorRoom', keysOf(secret).room)
+      await removeFact(registry, room, 'newSecret')
     })
     await this.#findSuccessor(oldSecret)
     this.#newSecret = null
@@ -285,8 +286,8 @@ export class LinkReplacement {
   /** Removes what `replace` stored for a secret that will never be used. */
   async #discard(secret: string): Promise<void> {
     const { registry, room } = this.#options
-    await removeFact(registry, keysOf(secret).room, 'kept predecessor')
-    await removeFact(registry, room, 'new secret')
+    await removeFact(registry, keysOf(secret).room, 'keptPredecessor')
+    await removeFact(registry, room, 'newSecret')
     this.#newSecret = null
   }
 

@@ -2,7 +2,7 @@
 import type { CommandResult } from '../list/commands.ts'
 import type { Conflict, RecordedConflict, Resolve } from '../list/conflicts.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { NodeRecord } from '../supervisor/ports.ts'
+import type { RecordsByKind } from '../supervisor/records.ts'
 import { personOf } from '../replica/session-name.ts'
 import { packCommand } from '../wire/commands.ts'
 import { planConflicts } from './conflict-plan.ts'
@@ -129,10 +129,10 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     for (const { id } of stored) await forgetConflict(registry, room, id)
   }
 
-  #updateStored(records: readonly NodeRecord[]): void {
-    this.link.handleRecords(records)
+  #updateStored(records: RecordsByKind): void {
+    this.link.handleFacts(records.link)
     if (this.#replaced.client !== null) this.heldCopies.handleRecords(records)
-    const conflicts = conflictsIn(records)
+    const conflicts = conflictsIn(records.conflicts)
     if (idsOf(conflicts) !== idsOf([...this.#stored.keys()])) {
       this.#stored = new Map(conflicts.map((one) => [one, asRecorded(one)]))
       this.#changed()

@@ -5,7 +5,7 @@
 import type { Item, List } from '../list/list.ts'
 import { overlay } from '../list/optimistic.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import { factIn, putFact } from './link-records.ts'
+import { putFact, splitRecords } from '../supervisor/records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { storedState } from './stored-list.ts'
 import { storeIndependent } from './successor.ts'
@@ -24,8 +24,8 @@ export async function copyIfIncomplete(
   // The successor's session table stops these commands from being proposed again, so it must have their effects.
   const claimed = pending.filter(({ session, seq }) => seq <= successor.lastSeq(session))
   if (overlay(replica.level, replica.agreed, claimed).items.every((item) => hasText(successor.agreed, item))) return
-  const secret = factIn(await registry.nodes(old), 'copy secret') ?? createSecret()
-  await putFact(registry, old, 'copy secret', secret)
+  const secret = splitRecords(await registry.nodes(old)).link.copySecret ?? createSecret()
+  await putFact(registry, old, 'copySecret', secret)
   await storeIndependent(options, replica, secret, await outbox.sessions(old))
 }
 

@@ -10,12 +10,12 @@ import { personOf } from '../replica/session-name.ts'
 import { HeldLocks, nodeLock, sessionLock } from '../supervisor/held-locks.ts'
 import { nodesInState, stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { ListRecord, NodeRecord, OutboxSession } from '../supervisor/ports.ts'
+import type { ListRecord, OutboxSession } from '../supervisor/ports.ts'
+import { putFact, splitRecords, type HeldCopyRecord } from '../supervisor/records.ts'
 import { readJournal } from '../supervisor/stored-log.ts'
 import { packCommand } from '../wire/commands.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
-import { isHeld, type HeldCopies } from './held-copies.ts'
-import { factIn, isLinkRecord, putFact } from './link-records.ts'
+import { type HeldCopies } from './held-copies.ts'
 import type { ListReplica } from './list-replica.ts'
 import { authorOf } from './orphaned-edits.ts'
 import { copyIfIncomplete } from './own-copy.ts'
@@ -66,7 +66,7 @@ export class PredecessorMerger {
     for (const { list, successor } of earlier) if (!(await this.#moveNodes(list, successor, createSecret))) hasAllNodes = false
     let isComplete = true
     for (const { list, successor } of earlier) if (!(await this.#finishList(list, successor, hasAllNodes))) isComplete = false
-    this.#client.heldCopies.handleRecords(await this.#options.registry.nodes(this.#options.room))
+    this.#client.heldCopies.handleRecords(splitRecords(await this.#options.registry.nodes(this.#options.room)))
     return isComplete
   }
 
@@ -77,13 +77,13 @@ export class PredecessorMerger {
   async #moveNodes(list: ListRecord, successor: string, createSecret: () => string): Promise<boolean> {
     const old = list.room
     const { registry, room } = this.#options
-    const records = await registry.nodes(old)
-    if (factIn(records, 'successor') !== room) {
+    const { link, contentKeys } = splitRecords(await registry.nodes(old))
+    if (link.successorRoom !== room) {
       const lock = `replace:${old}`
       if (!(await this.#held.take(lock, 0))) return false
       try {
         // Another tab may have begun to move the list since the records were read.
-        if (factIn(await registry.nodes(old), 'successor') !== room)
+        if (splitRecords(await registry.nodes(old)).link.successorRoom !== room)
           await copyIfIncomplete(this.#options, old, this.#client.currentReplica, createSecret)
         // Tabs that still have the old link open follow when they read this, and so release their nodes and sessions.
         await this.#redirect(old, successor)
@@ -92,7 +92,7 @@ export class PredecessorMerger {
       }
     }
     let hasAllNodes = true
-    for (const record of records) if (!isLinkRecord(record) && !(await this.#moveNode(record, list))) hasAllNodes = false
+    for (const key of contentKeys) if (!(await this.#moveRecord(key, list))) hasAllNodes = false
     return hasAllNodes
   }
 
@@ -100,11 +100,11 @@ export class PredecessorMerger {
   async #finishList(list: ListRecord, successor: string, hasAllNodes: boolean): Promise<boolean> {
     const old = list.room
     const { registry, room } = this.#options
-    const held = (await registry.nodes(room)).filter(isHeld)
+    const held = splitRecords(await registry.nodes(room)).heldCopies
     // Pending commands may build on edits that only an old log has.
     const isMerged = await this.#areLogsMerged()
     if (!hasAllNodes || !isMerged || !(await this.#moveSessions(old, held))) return false
-    if (!(await registry.nodes(old)).every(isLinkRecord)) return false
+    if (splitRecords(await registry.nodes(old)).contentKeys.length > 0) return false
     await registry.forgetList(old)
     await this.#redirect(old, successor)
     this.merged = [...this.merged, { record: list, edits: this.#edits.get(old) ?? 0 }]
@@ -113,31 +113,35 @@ export class PredecessorMerger {
 
   async #redirect(old: string, successor: string): Promise<void> {
     const { registry, room } = this.#options
-    await putFact(registry, old, 'replaced', successor)
-    await putFact(registry, old, 'successor', room)
+    await putFact(registry, old, 'replacedBy', successor)
+    await putFact(registry, old, 'successorRoom', room)
   }
 
-  /** Returns false if another tab runs the node. */
-  async #moveNode({ node, room: old }: NodeRecord, { members = [] }: ListRecord): Promise<boolean> {
+  /** Moves a node, its conflicts or a held copy. Returns false if another tab runs the node. */
+  async #moveRecord(key: string, { room: old, members = [] }: ListRecord): Promise<boolean> {
     const { registry, room } = this.#options
-    if (!(await this.#held.take(nodeLock(node), 0))) return false
+    if (!(await this.#held.take(nodeLock(key), 0))) return false
     try {
-      const record = (await registry.nodes(old)).find((one) => one.node === node)
-      if (record === undefined) return true
-      const hasLog = !['conflicts', 'retired'].includes(stateOf(record))
+      const stored = (await registry.nodes(old)).find(({ node }) => node === key)
+      if (stored === undefined) return true
+      const [record] = splitRecords([stored]).nodes
+      if (record === undefined || stateOf(record) === 'retired') {
+        await registry.putNode({ ...stored, room })
+        return true
+      }
       const people = new Map(members.map(({ person }) => [person.id, person]))
-      if (hasLog && record.merges === undefined) await this.#client.heldCopies.hold(node, [...people.values()])
+      if (record.merges === undefined) await this.#client.heldCopies.hold(record.node, [...people.values()])
       const { merges = 'own' } = record
-      await registry.putNode({ ...record, room, ...(hasLog && { retired: true, isCopied: true, isIn: false, isFormer: true, merges }) })
+      await registry.putNode({ ...record, room, retired: true, isCopied: true, isIn: false, isFormer: true, merges })
       return true
     } finally {
-      this.#held.release(nodeLock(node))
+      this.#held.release(nodeLock(key))
     }
   }
 
   async #areLogsMerged(): Promise<boolean> {
     const { registry, disk, room } = this.#options
-    for (const { node } of nodesInState(['copied'], await registry.nodes(room))) {
+    for (const { node } of nodesInState(['copied'], splitRecords(await registry.nodes(room)).nodes)) {
       // A damaged journal is never merged, so it must not hold the pending commands back.
       if (this.#client.mergedNodes.has(node) || !(await readJournal(disk, node)).ok) continue
       this.#client.reconcile()
@@ -150,7 +154,7 @@ export class PredecessorMerger {
    * Returns false if another tab still has one of the sessions, or if a command depends on a change that the user may yet accept. The locks
    * stay with this tab, which completes the commands (C5).
    */
-  async #moveSessions(old: string, held: readonly NodeRecord[]): Promise<boolean> {
+  async #moveSessions(old: string, held: readonly HeldCopyRecord[]): Promise<boolean> {
     const { outbox, room, clock } = this.#options
     for (const lock of new Set((await outbox.sessions(old)).map(({ session }) => sessionLock(session))))
       if (!this.#held.has(lock) && !(await this.#held.take(lock, 0))) return false

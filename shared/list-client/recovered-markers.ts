@@ -3,19 +3,19 @@
  * secrets stores the marker with the new list, and publishes it from there.
  */
 import { PREDECESSORS_MAX, type Predecessor } from '../list/replacement.ts'
-import type { NodeRecord, Registry } from '../supervisor/ports.ts'
+import type { Registry } from '../supervisor/ports.ts'
+import { putFact, splitRecords, type LinkFacts } from '../supervisor/records.ts'
 import { createMarker, type LinkMarker } from '../wire/link-marker.ts'
 import { predecessorProof } from '../wire/link-proofs.ts'
-import { factIn, putFact } from './link-records.ts'
 import { markersIn } from './successor.ts'
 
-export const storedMarkers = (records: readonly NodeRecord[]): readonly LinkMarker[] => factIn(records, 'markers')?.split(' ') ?? []
+export const storedMarkers = ({ markers }: LinkFacts): readonly LinkMarker[] => markers?.split(' ') ?? []
 
 /** Never rejects, because a full disk must not keep a page from following to the new link. */
 export async function storeMarkers(registry: Registry, room: string, markers: readonly LinkMarker[]): Promise<void> {
   if (markers.length === 0) return
   try {
-    const stored = storedMarkers(await registry.nodes(room))
+    const stored = storedMarkers(splitRecords(await registry.nodes(room)).link)
     const all = [...new Set([...stored, ...markers])]
     if (all.length > stored.length) await putFact(registry, room, 'markers', all.slice(-PREDECESSORS_MAX).join(' '))
   } catch {

@@ -6,10 +6,10 @@ import { commonLevel } from '../host/applier.ts'
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { StoredSession } from '../host/proposals.ts'
 import type { ReplicaSettings } from '../host/hosted-replica.ts'
-import { findRecord } from '../recovery/node-records.ts'
 import type { ReconcileInput, RecoveryStrategy } from '../recovery/strategy.ts'
 import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import type { SupervisorEvents } from '../supervisor/options.ts'
+import { findNode } from '../supervisor/records.ts'
 import type { CommandResult } from '../list/commands.ts'
 import { sessionOf } from '../list/commands.ts'
 import type { UnionPart } from '../list/union.ts'
@@ -80,7 +80,7 @@ async function unionSessions(
   const { clock, registry, room } = options
   const { replica, proposals, host } = supervisor
   const person = await registry.person()
-  const isOwnOnly = replica.link.predecessors !== undefined && (await findRecord(registry, room, node))?.merges === 'own'
+  const isOwnOnly = replica.link.predecessors !== undefined && (await findNode(registry, room, node))?.merges === 'own'
   const copy = isOwnOnly ? new OwnEdits(old, replica, person.id).state() : old
   const {
     commands,
@@ -98,7 +98,12 @@ async function unionSessions(
   // Retain these results, so that a later comparison of the same copy sees that the commands were refused.
   if (isSecondHand) for (const id of conflicting) proposals.keepResult(...sessionOf(id)!)
   // Store the conflicts before any of the copy is merged. Afterwards a comparison could no longer find them.
-  await storeConflicts(registry, room, node, { cluster: host.cluster, lastIndex: old.lastApplied, conflicts, isIn: commands.length === 0 })
+  await storeConflicts(registry, room, node, {
+    cluster: host.cluster,
+    lastIndex: old.lastApplied,
+    conflicts,
+    isMerged: commands.length === 0,
+  })
   if (commands.length === 0) return []
   const numbered = commands.map((command, at) => ({ seq: at + 1, command }))
   return [{ session: await newSession(), settled: 0, last: commands.length, commands: numbered }]

@@ -8,10 +8,10 @@ import { REPLACE_LEVEL } from '../limits.ts'
 import { configurationOf } from '../raft/node.ts'
 import { isMember } from '../raft/quorum.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
-import type { NodeRecord } from '../supervisor/ports.ts'
+import { putFact, type LinkFacts } from '../supervisor/records.ts'
 import type { Hello } from '../wire/hello.ts'
 import { idOfToken } from '../wire/link-proofs.ts'
-import { factIn, putFact, UNKNOWN_SUCCESSOR } from './link-records.ts'
+import { UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { PeerFilter } from './peer-filter.ts'
 
@@ -85,12 +85,11 @@ export class ReplacedLink {
     this.#members.clear()
   }
 
-  /** Call with the list's registry records whenever they are read. */
-  handleRecords(records: readonly NodeRecord[]): void {
-    const stored = factIn(records, 'replaced')
-    if (stored === null) return
-    this.#stored ??= stored
-    this.learn(stored)
+  /** Call with the link's stored facts whenever they are read. */
+  handleFacts({ replacedBy }: LinkFacts): void {
+    if (replacedBy === null) return
+    this.#stored ??= replacedBy
+    this.learn(replacedBy)
   }
 
   /** Stores and announces what is known, and disconnects the host from hidden peers. Must not be called within a node's step. */
@@ -99,7 +98,7 @@ export class ReplacedLink {
     if (successor === null || this.client === null) return
     const { registry, room } = this.#options
     const { host } = this.client
-    if (this.#stored !== successor) putFact(registry, room, 'replaced', successor).catch(() => (this.#stored = null))
+    if (this.#stored !== successor) putFact(registry, room, 'replacedBy', successor).catch(() => (this.#stored = null))
     this.#stored = successor
     host.options.proposals.hold(true)
     if (announcement !== this.#announced) host.resendHello()

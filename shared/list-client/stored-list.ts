@@ -11,6 +11,7 @@ import { nodeLock } from '../supervisor/held-locks.ts'
 import { latestCluster, nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import type { Entry, Index } from '../raft/types.ts'
 import { sessionCreatedAt, isSessionOf } from '../replica/session-name.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
@@ -66,15 +67,15 @@ async function settledCopy(stored: StoredListOptions, room: string): Promise<Sto
   const { clock, locks } = stored
   const copy = await newestCopy(stored, room)
   if (copy === null || entriesAfter(copy).length === 0) return copy
-  const [held, nodes] = await Promise.all([locks?.held(), stored.registry.nodes(room)])
-  if (!nodes.some(({ node }) => held?.has(nodeLock(node)) === true)) return copy
+  const [held, records] = await Promise.all([locks?.held(), stored.registry.nodes(room)])
+  if (!splitRecords(records).contentKeys.some((key) => held?.has(nodeLock(key)) === true)) return copy
   await new Promise<void>((resolve) => clock.wake(clock.now() + SETTLED_MS, resolve))
   return newestCopy(stored, room)
 }
 
 async function newestCopy(stored: StoredListOptions, room: string): Promise<StoredCopy | null> {
   const { registry, disk } = stored
-  const records = await registry.nodes(room)
+  const records = splitRecords(await registry.nodes(room)).nodes
   const { cluster } = latestCluster(records)
   const read = async (some: readonly NodeRecord[]): Promise<readonly Replayed[]> => {
     const journals = await Promise.all(some.map(({ node }) => readJournal(disk, node)))

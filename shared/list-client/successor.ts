@@ -5,6 +5,7 @@ import { createSeededNode, storeFirstNode } from '../supervisor/create-node.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { Outbox, OutboxSession } from '../supervisor/ports.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import { keysOf } from '../wire/keys.ts'
 import { createMarker, type LinkMarker } from '../wire/link-marker.ts'
 import { predecessorProof, successorId } from '../wire/link-proofs.ts'
@@ -43,7 +44,7 @@ export async function storeSuccessor(
   state.reopen(predecessors)
   if (predecessors.length > 0)
     state.apply({ index: state.lastApplied + 1, term: 1, time: 0, body: { type: 'level', level: REPLACE_LEVEL } })
-  if (nodesInState(['usable'], await registry.nodes(room)).length === 0) {
+  if (nodesInState(['usable'], splitRecords(await registry.nodes(room)).nodes).length === 0) {
     const cluster = Array.from({ length: 32 }, () => Math.floor(clock.random() * 16).toString(16)).join('')
     const created = await storeFirstNode({ ...options, room }, { cluster }, (identity) => createSeededNode(disk, identity, state))
     if (created?.ok !== true) throw new Error('the new list was not stored')

@@ -33,9 +33,9 @@ import { SwitchableTransport } from '../supervisor/switchable-transport.ts'
 import { latestCluster } from '../supervisor/node-state.ts'
 import { Reconciler, type LeftLog } from './reconciler.ts'
 import type { ReplicaSetup, SupervisorOptions, Phase } from '../supervisor/options.ts'
-import type { NodeRecord } from '../supervisor/ports.ts'
+import type { RecordsByKind } from '../supervisor/records.ts'
 import { ClusterSwitch } from './cluster-switch.ts'
-import { storedNodes } from './node-records.ts'
+import { repairedRecords } from './node-records.ts'
 import type { PeerTab } from '../host/routes.ts'
 import { reaches } from '../replica/levels.ts'
 
@@ -56,7 +56,7 @@ export interface ClusterClientEvents {
    */
   readonly handleClusterSwitch?: ((upTo: Index) => void) | undefined
   /** Called with this browser's node records whenever they are read. */
-  readonly stored?: ((records: readonly NodeRecord[]) => void) | undefined
+  readonly stored?: ((records: RecordsByKind) => void) | undefined
 }
 
 export class ClusterClient<R, M extends HostedReplica<R>> {
@@ -93,8 +93,8 @@ export class ClusterClient<R, M extends HostedReplica<R>> {
   }
 
   async begin(): Promise<this> {
-    const stored = await storedNodes(this.#options, () => this.#strategy.empty())
-    const { cluster, epoch } = latestCluster(stored)
+    const stored = await repairedRecords(this.#options, () => this.#strategy.empty())
+    const { cluster, epoch } = latestCluster(stored.nodes)
     this.#epoch = epoch
     this.#events.stored?.(stored)
     const given = this.#optionsFor(cluster)

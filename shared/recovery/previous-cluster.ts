@@ -7,6 +7,7 @@ import type { ClusterId } from '../wire/envelope.ts'
 import type { Replayed } from '../wire/journal-replay.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import { clusterOfHolder, hasCopy } from './cluster-choice.ts'
 import type { RecoveryStrategy } from './strategy.ts'
 import { replayLog, agreedLog, configurationIn, readJournal } from '../supervisor/stored-log.ts'
@@ -27,7 +28,7 @@ export async function previousJournal(
   locks: LockProbe,
   isEmpty: boolean,
 ): Promise<Replayed | null> {
-  const records = nodesInState(['left', 'unplaced'], await registry.nodes(room), cluster)
+  const records = nodesInState(['left', 'unplaced'], splitRecords(await registry.nodes(room)).nodes, cluster)
   let ofLearner: Replayed | null = null
   for (const { node } of records.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
     if (!(await locks.isFree(node))) continue

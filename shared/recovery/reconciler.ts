@@ -21,6 +21,7 @@ import type { NodeSupervisor } from '../supervisor/supervisor.ts'
 import { stateOf } from '../supervisor/node-state.ts'
 import type { SupervisorOptions } from '../supervisor/options.ts'
 import type { NodeRecord } from '../supervisor/ports.ts'
+import { splitRecords, type RecordsByKind } from '../supervisor/records.ts'
 import { nextClusterId } from './new-cluster.ts'
 import { forgetNode, markAsMerged } from './node-records.ts'
 import { baseLevel } from '../replica/levels.ts'
@@ -54,7 +55,7 @@ interface PreviousLog<M> extends Copy<M> {
 
 export interface ReconcilerOwner {
   /** Called with this browser's records whenever they are read. */
-  stored(records: readonly NodeRecord[]): void
+  stored(records: RecordsByKind): void
   /** Continues from this log in a new cluster. If that cannot be stored now, the reconciler asks again. */
   fastForward(log: StoredLog, cluster: ClusterId): Promise<void>
 }
@@ -175,9 +176,9 @@ export class Reconciler<R, M extends HostedReplica<R>> {
   /** An older build holds the cluster below the level that supports unions. A tab with nothing to merge need not wait for that level. */
   async #waitForLevel(): Promise<void> {
     const { clock, registry, room } = this.#options
-    const stored = await registry.nodes(room)
+    const stored = splitRecords(await registry.nodes(room))
     this.#scannedAt = clock.now()
-    const isEmpty = stored.every((record) => record.lastIndex === 0 || !this.#needsMerge(record))
+    const isEmpty = stored.nodes.every((record) => record.lastIndex === 0 || !this.#needsMerge(record))
     if (isEmpty && [...this.#left.values()].every(({ entries }) => entries.length === 0)) this.#settle()
   }
 
@@ -244,9 +245,9 @@ export class Reconciler<R, M extends HostedReplica<R>> {
     const { registry, room } = this.#options
     const { hosted } = this.#supervisor.host
     const isKnown = (node: NodeId): boolean => this.#copies.has(node) || this.#skipped.has(node) || hosted.some(({ id }) => id === node)
-    const stored = await registry.nodes(room)
+    const stored = splitRecords(await registry.nodes(room))
     this.#owner.stored(stored)
-    const records = stored.filter((record) => this.#needsMerge(record) && !isKnown(record.node))
+    const records = stored.nodes.filter((record) => this.#needsMerge(record) && !isKnown(record.node))
     for (const record of records) {
       const isOwn = this.#left.has(record.node)
       const timeout = isOwn && this.#scannedAt === -Infinity ? LOCK_TIMEOUT_MS : 0
@@ -269,7 +270,6 @@ export class Reconciler<R, M extends HostedReplica<R>> {
         // A guest left this node because the leader of the same cluster contradicted it.
         return this.#left.has(record.node)
       case 'retired':
-      case 'conflicts':
         return false
     }
   }

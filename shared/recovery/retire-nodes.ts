@@ -2,6 +2,7 @@
 import { nodeLock } from '../supervisor/held-locks.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
 import type { SupervisorPorts } from '../supervisor/options.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 
 /** How long a browser may take to release the locks of a closed list. */
@@ -16,7 +17,7 @@ export async function retireNodes(
   room: string,
   cluster: ClusterId | null,
 ): Promise<void> {
-  const stored = nodesInState(['usable', 'unplaced'], await registry.nodes(room), cluster)
+  const stored = nodesInState(['usable', 'unplaced'], splitRecords(await registry.nodes(room)).nodes, cluster)
   await Promise.all(
     stored.map(async (record) => {
       const lock = await locks?.take(nodeLock(record.node), LOCK_TIMEOUT_MS)

@@ -1,7 +1,8 @@
 /** Simulated `Disk`, `Registry` and `Outbox` of one page, backed by its machine's storage. */
 import type { Disk, Journal, JournalRecord, JournalStart, MachineId, NodeId, OpenError, Result, SaveError } from '../host/ports.ts'
 import { nodesInState } from '../supervisor/node-state.ts'
-import type { ListRecord, NodeRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
+import type { ListRecord, RegistryRecord, Outbox, OutboxSession, Person, Registry } from '../supervisor/ports.ts'
+import { splitRecords } from '../supervisor/records.ts'
 import type { Prng } from './prng.ts'
 import type { DiskProfile } from './parameters.ts'
 import type { Records, Storage } from './storage.ts'
@@ -174,12 +175,12 @@ export class SimRegistry implements Registry {
     return this.#do(() => undefined)
   }
 
-  nodes(room: string): Promise<readonly NodeRecord[]> {
+  nodes(room: string): Promise<readonly RegistryRecord[]> {
     return this.#do(() => [...this.#storage.nodes.values()].filter((record) => record.room === room))
   }
 
-  putNode(record: NodeRecord): Promise<void> {
-    if (nodesInState(['retired', 'copied'], [record]).length > 0) this.#writer.retired(record.node)
+  putNode(record: RegistryRecord): Promise<void> {
+    if (nodesInState(['retired', 'copied'], splitRecords([record]).nodes).length > 0) this.#writer.retired(record.node)
     return this.#do(() => void this.#storage.nodes.set(record.node, record), true)
   }
 

@@ -2,7 +2,7 @@
 import type { Millis, NodeId } from '../host/ports.ts'
 import type { KeepDecision } from '../keeper/decision.ts'
 import type { RememberedStop } from '../keeper/keep-requests.ts'
-import type { ListRecord, NodeRecord } from '../supervisor/ports.ts'
+import type { ListRecord, RegistryRecord } from '../supervisor/ports.ts'
 
 export type Records = Map<number, Uint8Array>
 
@@ -14,7 +14,7 @@ interface StoredSession {
 export class Storage {
   readonly journals = new Map<NodeId, Records>()
   readonly lists = new Map<string, ListRecord>()
-  readonly nodes = new Map<NodeId, NodeRecord>()
+  readonly nodes = new Map<NodeId, RegistryRecord>()
   readonly sessions = new Map<string, StoredSession>()
   /** On a keeper's server: the newest Keep or Stop decision. */
   decision: KeepDecision | null = null

@@ -18,12 +18,9 @@ export type NodeState =
   | 'copied'
   /** The node never runs again. Its journal stays, so that its contents can be saved elsewhere. */
   | 'retired'
-  /** The record is not a node: it holds the unresolved conflicts from merging a node's log. */
-  | 'conflicts'
 
 /** `here`: the tab's cluster, or null if it has none. If omitted, any cluster matches. */
-export function stateOf({ retired, isCopied, isIn, cluster, clashes }: NodeRecord, here?: ClusterId | null): NodeState {
-  if (clashes !== undefined) return 'conflicts'
+export function stateOf({ retired, isCopied, isIn, cluster }: NodeRecord, here?: ClusterId | null): NodeState {
   if (isCopied === true) return 'copied'
   if (retired) return 'retired'
   if (here === undefined || cluster === here) return 'usable'

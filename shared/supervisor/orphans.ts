@@ -14,6 +14,7 @@ import { lastOf } from './stored-log.ts'
 import { nodesInState } from './node-state.ts'
 import type { SupervisorOptions, WhyStopped } from './options.ts'
 import type { NodeRecord } from './ports.ts'
+import { splitRecords } from './records.ts'
 import { termsToSkip } from './term-skip.ts'
 
 /** How long a reloaded page waits until the old document has released its node. */
@@ -84,7 +85,7 @@ export class Orphans {
     const { registry, room, locks } = this.#options
     if (locks === null) return NONE
     const [held, all] = await Promise.all([locks.held(), registry.nodes(room)])
-    const stored = this.#usable(all)
+    const stored = this.#usable(splitRecords(all).nodes)
     const records = nodesToAdopt({ ...needed, held, stored }).map((node) => stored.find((one) => one.node === node)!)
     const opened = await Promise.all(records.map((record) => this.#open(record, 0)))
     const started = opened.flatMap(({ nodes: alive }) => alive)

@@ -52,13 +52,13 @@ export interface KnownMember {
 }
 
 /** A conflict that the user must resolve. Its other fields are opaque here. */
-interface UnresolvedConflict {
+export interface UnresolvedConflict {
   readonly id: string
 }
 
 /**
- * The record of a node with a journal in this browser, or of its unresolved merge conflicts. `stateOf` in node-state.ts interprets the
- * fields. They may be stale, and the journal is authoritative. But a journal with an older incarnation than this record was rolled back.
+ * The record of a node with a journal in this browser. `stateOf` in node-state.ts interprets the fields. They may be stale, and the
+ * journal is authoritative. But a journal with an older incarnation than this record was rolled back.
  */
 export interface NodeRecord {
   readonly node: NodeId
@@ -78,19 +78,24 @@ export interface NodeRecord {
   readonly isFormer?: true
   /** For a node of an earlier link: whether only the user's `own` edits are merged, or the user has accepted `all`. */
   readonly merges?: 'own' | 'all'
-  /** The journal waits for the user to accept or decline other people's edits. These are the people that its list had. */
-  readonly heldFor?: readonly Person[]
   /** The node's cluster. Absent in records of older builds, where only the journal has it. */
   readonly cluster?: ClusterId | undefined
   /** How many clusters of this list this browser was in before. */
   readonly epoch?: number | undefined
-  /** Unresolved conflicts from merging this log into the current cluster. The field's name is part of the stored format. */
-  readonly clashes?: readonly UnresolvedConflict[] | undefined
-  /**
-   * For a node: its log is merged as far as the current level allows. For a conflicts record: the merge is complete, so the conflicts can
-   * be shown.
-   */
+  /** The node's log is merged as far as the current level allows. */
   readonly isIn?: boolean | undefined
+  /** Keeps a `RegistryRecord` from being passed as a node. */
+  readonly clashes?: never
+}
+
+/** The stored form of a node, its conflicts, a held copy or a fact about a link. `splitRecords` in records.ts tells them apart. */
+export interface RegistryRecord extends Omit<NodeRecord, 'clashes'> {
+  /** Unresolved conflicts. Empty for a held copy or a fact, and absent for a node. */
+  readonly clashes?: readonly UnresolvedConflict[] | undefined
+  /** The people of a held copy. */
+  readonly heldFor?: readonly Person[]
+  /** The value of a fact. */
+  readonly link?: string
 }
 
 export interface Person {
@@ -108,8 +113,9 @@ export interface Registry {
   putList(record: ListRecord): Promise<void>
   /** Deletes the list, the records of its nodes, and its outbox. The caller deletes the journals. */
   forgetList(room: string): Promise<void>
-  nodes(room: string): Promise<readonly NodeRecord[]>
-  putNode(record: NodeRecord): Promise<void>
+  /** Returns records of every kind, for `splitRecords`. */
+  nodes(room: string): Promise<readonly RegistryRecord[]>
+  putNode(record: RegistryRecord): Promise<void>
   removeNode(node: NodeId): Promise<void>
 }
 

@@ -18,8 +18,9 @@ import { StorageErrors, type StorageError } from './storage-errors.ts'
 import { RegistryWriter } from './registry-writer.ts'
 import { storageFailure, type ReplicaSetup, type SupervisorOptions, type Phase, type WhyStopped } from './options.ts'
 import { neededBy, Orphans, RELOAD_MS, type OpenedOrphans } from './orphans.ts'
-import type { NodeRecord, Person } from './ports.ts'
+import type { RegistryRecord, Person } from './ports.ts'
 import { adoptionDelay, AdoptionTimer } from './adoption.ts'
+import { splitRecords } from './records.ts'
 
 const TICK_MS = 250
 const SLEPT_MS = 2_500
@@ -33,9 +34,9 @@ interface TabIdentity {
 }
 
 /**
- * The registry's node records, resolved once this tab holds its own locks. They are only hints: a node's lock decides which tab runs it.
+ * The registry's records, resolved once this tab holds its own locks. They are only hints: a node's lock decides which tab runs it.
  */
-type PendingRecords = Promise<readonly [readonly NodeRecord[], ...unknown[]]>
+type PendingRecords = Promise<readonly [readonly RegistryRecord[], ...unknown[]]>
 
 export class NodeSupervisor<R, M extends HostedReplica<R>> {
   readonly replica: M
@@ -220,9 +221,10 @@ export class NodeSupervisor<R, M extends HostedReplica<R>> {
   async #openStored(remembered: PendingRecords): Promise<void> {
     if (this.#options.locks !== null) {
       const [stored] = await remembered
+      const { nodes } = splitRecords(stored)
       // Open the nodes and take over sessions in parallel, but apply no stored log until it is known which results are awaited here.
       const { machine } = this.host.options
-      const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, stored), this.#takeOverSessions()])
+      const [{ first, more }] = await Promise.all([this.#orphans.openAtStart(machine, nodes), this.#takeOverSessions()])
       this.#hadStored = first.nodes.length > 0
       this.#hostOrphans(first)
       if (more !== null) void this.#adopt(more)

@@ -1,10 +1,10 @@
 /** G26 in virtual time: a link is replaced while other devices have the list closed. */
 import { expect, onTestFinished, test } from 'vitest'
-import { putFact } from '../../shared/list-client/link-records.ts'
 import { predecessorsAfter, storeSuccessor } from '../../shared/list-client/successor.ts'
 import type { BrowserTab } from '../../shared/sim/page.ts'
 import { keysOf } from '../../shared/wire/keys.ts'
 import { successorId } from '../../shared/wire/link-proofs.ts'
+import { putFact } from '../../shared/supervisor/records.ts'
 import { clientOf, LinkBrowsers, successorOf, textsOf } from './replacement/browsers.ts'
 
 async function threeDevices(): Promise<{ all: LinkBrowsers; ann: BrowserTab; ben: BrowserTab; eve: BrowserTab }> {
@@ -110,8 +110,8 @@ test.each(['moves its old copy', 'has moved and opens the old link'])(
     void storeSuccessor(options, replica, secret, predecessorsAfter(replica, all.first, secret).slice(-1))
     await all.pass(1_000)
     if (how !== 'moves its old copy') {
-      void putFact(options.registry, room, 'replaced', successorId(secret))
-      void putFact(options.registry, room, 'successor', keysOf(secret).room)
+      void putFact(options.registry, room, 'replacedBy', successorId(secret))
+      void putFact(options.registry, room, 'successorRoom', keysOf(secret).room)
       await all.pass(500)
       all.open(laptop, all.first, ann)
       await all.pass(2_000, () => successorOf(ann) !== null)

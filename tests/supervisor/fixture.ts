@@ -4,6 +4,7 @@ import { conflictsIn } from '../../shared/list-client/conflicts.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import type { ListClientEvents } from '../../shared/list-client/list-client.ts'
 import type { SupervisorOptions } from '../../shared/supervisor/options.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { Conflict } from '../../shared/list-client/diff.ts'
 import { REPLICA } from '../../shared/limits.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
@@ -56,7 +57,7 @@ export class BrowsersFixture {
   }
 
   conflictsIn({ storage }: Machine): readonly Conflict[] {
-    return conflictsIn([...storage.nodes.values()])
+    return conflictsIn(splitRecords([...storage.nodes.values()]).conflicts)
   }
 
   async submit(list: ListClient, command: Command): Promise<CommandResult> {

@@ -24,7 +24,6 @@ const CASES = [
   ['a node of a cloned profile', { cluster: 'a', retired: true, isCopied: true }, 'copied', 'copied', 'copied'],
   ['a merged node of a cloned profile', { retired: true, isCopied: true, isIn: true }, 'copied', 'copied', 'copied'],
   ['a damaged node', { cluster: 'a', retired: true, isCopied: undefined }, 'retired', 'retired', 'retired'],
-  ['unresolved conflicts', { cluster: 'a', retired: true, clashes: [], isIn: true }, 'conflicts', 'conflicts', 'conflicts'],
 ] as const
 
 test.each(CASES)('stateOf classifies the record of %s', (_, flags, here, nowhere, anywhere) => {

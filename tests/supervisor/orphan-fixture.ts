@@ -2,6 +2,7 @@
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
 import type { OpenedOrphans } from '../../shared/supervisor/orphans.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import type { Configuration, Entry, Member } from '../../shared/raft/types.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import { Machine, ROOM } from './machine.ts'
@@ -58,12 +59,12 @@ export class OrphanFixture {
   }
 
   async stored(): Promise<readonly string[]> {
-    const records = await this.machine.registry.nodes(ROOM)
+    const records = splitRecords(await this.machine.registry.nodes(ROOM)).nodes
     return records.map(({ node, retired }) => (retired ? `${node} retired` : node)).toSorted()
   }
 
   async open(): Promise<string> {
-    const { first, more } = await this.orphans.openAtStart(HERE, await this.machine.registry.nodes(ROOM))
+    const { first, more } = await this.orphans.openAtStart(HERE, splitRecords(await this.machine.registry.nodes(ROOM)).nodes)
     return more === null ? describeOpened(first) : `${describeOpened(first)}, then ${describeOpened(await more())}`
   }
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { HeldLocks } from '../../shared/supervisor/held-locks.ts'
 import { ListClient } from '../../shared/list-client/list-client.ts'
 import { Orphans } from '../../shared/supervisor/orphans.ts'
+import { splitRecords } from '../../shared/supervisor/records.ts'
 import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ROOM } from './machine.ts'
@@ -217,7 +218,7 @@ describe('K1: which orphan is opened', () => {
     const open = fixture.machine.disk.open.bind(fixture.machine.disk)
     for (const error of [{ type: 'full' }, { type: 'collision' }, { type: 'aborted', why: 'test' }] as const) {
       fixture.machine.disk.open = () => Promise.resolve({ ok: false, error })
-      const opened = await fixture.orphans.openAtStart(HERE, await fixture.machine.registry.nodes(ROOM))
+      const opened = await fixture.orphans.openAtStart(HERE, splitRecords(await fixture.machine.registry.nodes(ROOM)).nodes)
       expect(opened).toEqual({ first: { nodes: [], failure: { why: 'storage', error } }, more: null })
     }
     fixture.machine.disk.open = open
@@ -253,7 +254,7 @@ test('K5: a guest, which has no locks, opens no stored node', async () => {
   const { machine, options } = await new OrphanFixture().store('a', 4, voting('a'))
   const guest = new Orphans({ ...options, locks: null }, new HeldLocks(null))
   machine.remembered = 'a'
-  expect(describeOpened((await guest.openAtStart(HERE, await machine.registry.nodes(ROOM))).first)).toBe('')
+  expect(describeOpened((await guest.openAtStart(HERE, splitRecords(await machine.registry.nodes(ROOM)).nodes)).first)).toBe('')
   const defaults = {
     cluster: null,
     hosted: [],

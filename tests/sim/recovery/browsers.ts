@@ -15,6 +15,7 @@ import { SimPage, ROOM, type PageOwner, type BrowserTab } from '../../../shared/
 import type { Profile } from '../../../shared/sim/parameters.ts'
 import type { Storage } from '../../../shared/sim/storage.ts'
 import type { Simulation } from '../../../shared/sim/simulation.ts'
+import { splitRecords } from '../../../shared/supervisor/records.ts'
 import { VisibilityChecker } from './visibility-checker.ts'
 import { HistoryChecker } from './edit-checker.ts'
 
@@ -216,7 +217,7 @@ export class Browsers implements PageOwner {
   /** Records the conflicts that this browser and its list hold, because the browser may be lost before it can show them. */
   recordConflicts({ storage, pages }: SimMachine): void {
     for (const { client } of pages) this.truth.list(client?.replica.conflicts.open ?? [])
-    this.truth.list(conflictsIn([...storage.nodes.values()].map((record) => ({ ...record, isIn: true }))))
+    this.truth.list(conflictsIn(splitRecords([...storage.nodes.values()]).conflicts.map((record) => ({ ...record, isMerged: true }))))
   }
 
   #lose(machine: SimMachine): void {

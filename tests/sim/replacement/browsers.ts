@@ -1,6 +1,5 @@
 /** Simulated browsers whose list may get new links. Each link has its own network, as it has its own signaling room. */
 import { createListNode } from '../../../shared/list-client/create-list.ts'
-import { factIn } from '../../../shared/list-client/link-records.ts'
 import { ListClient, type ListClientEvents } from '../../../shared/list-client/list-client.ts'
 import type { ListReplica } from '../../../shared/list-client/list-replica.ts'
 import { predecessorsAfter, storeSuccessor } from '../../../shared/list-client/successor.ts'
@@ -14,6 +13,7 @@ import type { Barrier, Endpoint } from '../../../shared/sim/transport.ts'
 import { storeFirstNode } from '../../../shared/supervisor/create-node.ts'
 import type { SupervisorOptions } from '../../../shared/supervisor/options.ts'
 import type { Outbox } from '../../../shared/supervisor/ports.ts'
+import { splitRecords } from '../../../shared/supervisor/records.ts'
 import { packCommand, unpackCommand } from '../../../shared/wire/commands.ts'
 import { keysOf } from '../../../shared/wire/keys.ts'
 import { createSecret } from '../../../shared/wire/share-link.ts'
@@ -224,7 +224,7 @@ export class LinkBrowsers implements PageOwner {
     registry.person = async () => ({ ...(await person()), id: personOn(machine) })
     const putNode = registry.putNode.bind(registry)
     registry.putNode = (record) => {
-      const successor = factIn([record], 'new secret')
+      const successor = splitRecords([record]).link.newSecret
       if (successor !== null) this.#successors.add(successor)
       const client = clientOf(seat)
       if (client?.link.state.is === 'replacing' && !record.retired && record.room !== keysOf(secret).room)
