@@ -10,7 +10,7 @@ import type { Device } from '../../shared/wire/hello.ts'
 interface OpeningInTab
   extends
     Pick<OpenMeshOptions, 'admits' | 'signalingUrl'>,
-    Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'> {
+    Pick<Opening<LazyMesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'> {
   readonly openMesh: OpenMesh
 }
 

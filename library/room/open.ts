@@ -29,7 +29,7 @@ import { OnlineTracker } from './online.ts'
 import { OtherAppDetector } from './other-app.ts'
 import type { RoomClient } from './room-client.ts'
 
-export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'>
+export type RoomOpening = Pick<Opening<never>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>
 
 /** The page or process that opens a room. */
 export interface RoomEnvironment {
@@ -234,7 +234,7 @@ export class RoomMember {
   async #connect(): Promise<OpenRoom> {
     const rules = this.#rules
     const replication = replicationFor(rules)
-    const about = { secret: this.secret, replication, settings: TAIL, shows: () => this.#presence.text, app: () => this.#otherApps.text }
+    const about = { secret: this.secret, replication, settings: TAIL, presence: () => this.#presence.text, app: () => this.#otherApps.text }
     return (this.#opened = await this.#place.open(about, (given, changed) => {
       const notify = (): void => {
         this.#changed()

@@ -9,7 +9,7 @@ import { configurationOf, leaderOf } from '../../shared/raft/node.ts'
 import { isMember, isQuorum, membersOf } from '../../shared/raft/quorum.ts'
 import type { RoomReplica } from '../../shared/room/room-replica.ts'
 import type { RoomAnswer } from '../../shared/room/payload.ts'
-import { connectedPeople, parsePresence } from '../../shared/room/people.ts'
+import { connectedPeople, parsePresence, presenceIn } from '../../shared/room/people.ts'
 import { isLeaderConnected } from './catch-up.ts'
 import type { KnownPeople } from './known-people.ts'
 import { OptimisticState, shareEqualParts } from './optimistic-state.ts'
@@ -91,7 +91,7 @@ export class RoomViewBuilder {
     const { client, me, names } = this.#options
     const { main, routes } = client.host
     if (main !== null) names.update(routes.peers, new Set(membersOf(configurationOf(main)).map(({ node }) => node)), nameOf)
-    return [...connectedPeople(client.host)].map(([id, shows]) => (id === me ? own : { ...parsePresence(shows), id, isMe: false }))
+    return [...connectedPeople(client.host)].map(([id, presence]) => (id === me ? own : { ...parsePresence(presence), id, isMe: false }))
   }
 
   #waiting(isCaughtUp: boolean): Waiting | null {
@@ -142,6 +142,6 @@ export class RoomViewBuilder {
 }
 
 function nameOf({ hello }: PeerTab): string | undefined {
-  const { name } = parsePresence(hello.shows)
+  const { name } = parsePresence(presenceIn(hello))
   return typeof name === 'string' ? name : undefined
 }

@@ -38,9 +38,9 @@ export function installDevtools(hot: HotContext | undefined, isLogging: boolean)
   }
 
   function nameOf({ host }: RoomClientApi, me: string, id: string): string {
-    const shows = id === me ? host.options.shows?.() : host.routes.peers.find(({ hello }) => hello.person.id === id)?.hello.shows
+    const presence = id === me ? host.options.presence?.() : host.routes.peers.find(({ hello }) => hello.person.id === id)?.hello.shows
     try {
-      const { name } = JSON.parse(shows ?? '{}') as { readonly name?: unknown }
+      const { name } = JSON.parse(presence ?? '{}') as { readonly name?: unknown }
       if (typeof name === 'string' && name !== '') return name
     } catch {
       // A peer's presence may be any text.

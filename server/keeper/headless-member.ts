@@ -15,7 +15,7 @@ import type { OpenPorts } from './ports.ts'
 export { HAND_OVER_WITHIN, type ReasonToClose } from '../../shared/keeper/headless-member.ts'
 
 interface ServerMemberOptions
-  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'shows' | 'app'>, Pick<HeadlessPorts, 'onFailure'> {
+  extends Pick<Opening<Mesh>, 'secret' | 'replication' | 'settings' | 'presence' | 'app'>, Pick<HeadlessPorts, 'onFailure'> {
   readonly opening: OpenPorts
   readonly signalingFor: (request: JoinRequest) => OpenSignaling
   /** See `MeshOptions.isInServer`. */

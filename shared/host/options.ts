@@ -24,8 +24,10 @@ export interface HostOptions {
   readonly isSeen?: (() => boolean) | undefined
   /** Whether this page is its room's screen (O22); undefined if it is not. Call `announce` when this changes. */
   readonly screen?: (() => ScreenState | undefined) | undefined
-  /** The app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
-  readonly shows?: (() => string | undefined) | undefined
+  /** Rooms only: the app's presence data for its user, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
+  readonly presence?: (() => string | undefined) | undefined
+  /** Lists only: tells peers that the link was replaced. Call `resendHello` when this changes. */
+  readonly replacementNotice?: (() => string | undefined) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
   /** Rooms only: handles a frame with which members compare their clocks. */

@@ -45,7 +45,7 @@ export class ListClient extends ClusterClient<CommandResult, ListReplica> implem
     const replaced: ReplacedLink = new ReplacedLink(options, handleChange)
     const merged = new Set<NodeId>()
     const strategy = withReplacements(listRecoveryStrategy(options.replication, watch), replaced, merged)
-    super({ ...options, transport: replaced.transport, shows: () => replaced.announcement }, strategy, {
+    super({ ...options, transport: replaced.transport, replacementNotice: () => replaced.notice }, strategy, {
       changed: handleChange,
       handleClusterSwitch: watch.handleClusterSwitch,
       stored: (records) => this.#updateStored(records),

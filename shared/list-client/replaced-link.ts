@@ -15,9 +15,12 @@ import { UNKNOWN_SUCCESSOR } from './link-records.ts'
 import type { ListReplica } from './list-replica.ts'
 import { PeerFilter } from './peer-filter.ts'
 
-/** A list's `shows` field in HELLO: `replaced <successor id>`, and the token while the sender waits for the final entry. */
-const ANNOUNCEMENT = /^replaced (\S{1,128})(?: (\S+))?$/
+/** The notice of a replacement: `replaced <successor id>`, and the token while the sender waits for the final entry. */
+const NOTICE = /^replaced (\S{1,128})(?: (\S+))?$/
 const MAX_IDS = 16
+
+/** A list sends its notice in the field that a room uses for presence. */
+const noticeIn = (hello: Hello): string | undefined => hello.shows
 
 export class ReplacedLink {
   readonly transport: PeerFilter
@@ -56,15 +59,15 @@ export class ReplacedLink {
     return [...this.#successors].find((id) => id !== UNKNOWN_SUCCESSOR) ?? UNKNOWN_SUCCESSOR
   }
 
-  /** The `shows` field of this tab's HELLO. */
-  get announcement(): string | undefined {
+  /** The notice for this tab's HELLO. Undefined unless the link is replaced. */
+  get notice(): string | undefined {
     const { successor, token } = this
     return successor === null ? undefined : ['replaced', successor, ...(token === null ? [] : [token])].join(' ')
   }
 
   /** True if every member that is still served has announced the replacement too. */
   get isKnownToMembers(): boolean {
-    return this.transport.hellos.every(({ tab, shows }) => !this.#members.has(tab) || shows !== undefined)
+    return this.transport.hellos.every((hello) => !this.#members.has(hello.tab) || noticeIn(hello) !== undefined)
   }
 
   hasHeardOf(successor: string): boolean {
@@ -94,24 +97,24 @@ export class ReplacedLink {
 
   /** Stores and announces what is known, and disconnects the host from hidden peers. Must not be called within a node's step. */
   update(): void {
-    const { successor, announcement, transport } = this
+    const { successor, notice, transport } = this
     if (successor === null || this.client === null) return
     const { registry, room } = this.#options
     const { host } = this.client
     if (this.#stored !== successor) putFact(registry, room, 'replacedBy', successor).catch(() => (this.#stored = null))
     this.#stored = successor
     host.options.proposals.hold(true)
-    if (announcement !== this.#announced) host.resendHello()
-    this.#announced = announcement
+    if (notice !== this.#announced) host.resendHello()
+    this.#announced = notice
     transport.update()
-    // An older build cannot read the announcement. A refused tab asks its user to reload.
+    // An older build cannot read the notice. A refused tab asks its user to reload.
     for (const hello of transport.hellos)
       if (hello.levels.max < REPLACE_LEVEL && !this.#allows(hello)) transport.refuse(hello.tab, 'protocol')
   }
 
   #handleHello(hello: Hello): void {
     if (this.#options.replication.levels.max < REPLACE_LEVEL) return
-    const [, successor, token] = ANNOUNCEMENT.exec(hello.shows ?? '') ?? []
+    const [, successor, token] = NOTICE.exec(noticeIn(hello) ?? '') ?? []
     if (token !== undefined && this.hasHeardOf(idOfToken(token))) this.#holders.add(hello)
     if (successor !== undefined) this.learn(successor)
     if (this.#successors.size > 0) this.#updateSoon()

@@ -13,7 +13,7 @@ export const GRACE: Millis = 5_000
 const RENAME_AFTER: Millis = 1_000
 
 interface SeenPerson extends ListedPerson {
-  readonly shows: string
+  readonly presence: string
   readonly renamedAt: Millis
   /** Infinity while the person is connected. */
   leftAt: Millis
@@ -57,13 +57,13 @@ export class PeopleTracker {
       seen.leftAt = connected.has(id) ? Infinity : Math.min(seen.leftAt, now)
       if (now >= seen.leftAt + GRACE && !handled.has(id)) this.#seen.delete(id)
     }
-    for (const [id, shows] of connected) {
+    for (const [id, presence] of connected) {
       const before = this.#seen.get(id)
-      if (before?.shows === shows) continue
-      const person: Person = { ...parsePresence(shows), id }
+      if (before?.presence === presence) continue
+      const person: Person = { ...parsePresence(presence), id }
       isFrozenWithin(person, LIMITS.roomDepth)
       const key = before !== undefined && before.person['name'] === person['name'] ? before.key : personKey(person)
-      this.#seen.set(id, { key, person, shows, renamedAt: before?.key === key ? before.renamedAt : now, leftAt: Infinity })
+      this.#seen.set(id, { key, person, presence, renamedAt: before?.key === key ? before.renamedAt : now, leftAt: Infinity })
     }
   }
 }

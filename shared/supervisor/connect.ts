@@ -8,7 +8,10 @@ import { keysOf, type ListKeys } from '../wire/keys.ts'
 import type { SupervisorOptions, SupervisorPorts } from './options.ts'
 
 /** The environment in which a member runs (a page or a server), and its replication settings. */
-export interface Opening<T> extends Pick<SupervisorOptions, 'build' | 'device' | 'isSeen' | 'replication' | 'settings' | 'shows' | 'app'> {
+export interface Opening<T> extends Pick<
+  SupervisorOptions,
+  'build' | 'device' | 'isSeen' | 'replication' | 'settings' | 'presence' | 'app'
+> {
   /** The secret in the share link. */
   readonly secret: string
   readonly ports: SupervisorPorts

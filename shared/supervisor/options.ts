@@ -50,7 +50,9 @@ export interface SupervisorOptions extends SupervisorPorts {
   /** See `HostOptions`. */
   readonly screen?: (() => ScreenState | undefined) | undefined
   /** See `HostOptions`. */
-  readonly shows?: (() => string | undefined) | undefined
+  readonly presence?: (() => string | undefined) | undefined
+  /** See `HostOptions`. */
+  readonly replacementNotice?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only: handles a frame with messages of `room.send`. */

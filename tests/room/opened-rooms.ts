@@ -43,7 +43,7 @@ export async function beginOpening<State extends object>(
   const transport = Object.defineProperty(net.open(name), 'isConnecting', { get: isConnecting })
   transport.cut(cut)
   let ids = 0
-  const options = { ...ports, replication, clock, transport, shows: () => shown.text, randomId: () => `${name}-${++ids}` }
+  const options = { ...ports, replication, clock, transport, presence: () => shown.text, randomId: () => `${name}-${++ids}` }
   const { id: me } = await ports.registry.person()
   let handle: RoomHandle | null = null
   const client = await new ClusterClient(options, roomRecoveryStrategy(replication, rules, me), {

@@ -61,7 +61,7 @@ export class Rooms {
     const { people, handleClockFrame, changed } = scheduler
     const rules = { ...this.rules(version, skew), clock: roomClock, people }
     const strategy = roomRecoveryStrategy(replication, rules, name, (loss) => loss.commands + loss.tasks > 0 && this.losses.push(loss))
-    const opening = new ClusterClient({ ...options, handleClockFrame, shows: () => JSON.stringify(me) }, strategy, { changed }).begin()
+    const opening = new ClusterClient({ ...options, handleClockFrame, presence: () => JSON.stringify(me) }, strategy, { changed }).begin()
     await this.pass(50)
     const tab = await opening
     this.#schedulers.set(tab, scheduler)
