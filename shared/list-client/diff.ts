@@ -9,7 +9,16 @@ import { changedBy, type Setters, type Slot } from '../list/order.ts'
 import { headingOf } from '../list/sections.ts'
 import type { UnionOrder } from '../list/union-order.ts'
 import type { IdentifiedCommand } from '../list/union.ts'
-import { LIMITS, TAKE_LEVEL } from '../limits.ts'
+import {
+  CONTENT_PROPERTIES,
+  contentDiffers,
+  initialSetters,
+  isSettableAt,
+  ITEM_PROPERTIES,
+  type ContentProperty,
+  type NoFields,
+} from '../list/item-fields.ts'
+import { LIMITS } from '../limits.ts'
 import { diffOrders, needsMergedOrder, type Diverged } from './order-diff.ts'
 
 export type { Conflict } from '../list/conflicts.ts'
@@ -39,8 +48,6 @@ export function diffLists(old: State, now: State, shared: number): ListDiff {
 /** Which state's value wins, or whether they conflict. */
 type Winner = 'old' | 'new' | 'conflict'
 
-type Content = 'text' | 'done' | 'holder'
-
 type ItemCommand = Extract<Command, { readonly id: ItemId }>
 
 class Comparison {
@@ -48,8 +55,8 @@ class Comparison {
   readonly #now: State
   /** Everything that was applied before this log time is in both states. */
   readonly #shared: number
-  /** The content fields that an item has at the new state's level. */
-  readonly #contents: readonly Content[]
+  /** The content properties that an item has at the new state's level. */
+  readonly #contents: readonly ContentProperty[]
   /** Restores come first, while the new state still has its tombstones. */
   readonly #restored: IdentifiedCommand[] = []
   readonly #commands: IdentifiedCommand[] = []
@@ -69,7 +76,7 @@ class Comparison {
     this.#old = old
     this.#now = now
     this.#shared = shared
-    this.#contents = now.level < TAKE_LEVEL ? ['text', 'done'] : ['text', 'done', 'holder']
+    this.#contents = CONTENT_PROPERTIES.filter((what) => isSettableAt(now.level, what))
     this.#freeSlots = LIMITS.items - now.agreed.size
     this.#diverged = {
       old: old.agreed,
@@ -130,13 +137,16 @@ class Comparison {
     if (presence === 'old' && !old.deleted) this.#restored.push(this.#named('presence', old, now))
     const first = this.#commands.length
     if (old.deleted && now.deleted) this.#compareDeleted(old, now)
-    else {
-      this.#compare('text', old, now, differs('text', old, now))
-      this.#compare('done', old, now, differs('done', old, now))
-      this.#compareHolders(old, now)
-    }
+    else this.#compareContents(old, now)
     if (!old.deleted) this.#compare('place', old, now, this.#isElsewhere(old, now))
     if (presence === 'old' && old.deleted) this.#delete(old, now, first)
+  }
+
+  #compareContents(old: Slot, now: Slot): void {
+    for (const what of this.#contents) {
+      if (what === 'holder') this.#compareHolders(old, now)
+      else this.#compare(what, old, now, contentDiffers(what, old.item, now.item))
+    }
   }
 
   #isElsewhere(old: Slot, now: Slot): boolean {
@@ -150,7 +160,7 @@ class Comparison {
    */
   #compareDeleted(old: Slot, now: Slot): void {
     const contents = this.#contents.filter((what) => what !== 'holder' || !this.#becomesHeading(old, now))
-    const newer = contents.filter((what) => differs(what, old, now) && this.#pickSlotWinner(what, old, now) === 'old')
+    const newer = contents.filter((what) => contentDiffers(what, old.item, now.item) && this.#pickSlotWinner(what, old, now) === 'old')
     if (newer.length === 0) return
     if (this.#freeSlots-- <= 0) return this.#conflict('presence', changersOf(old), ...restoreCommands(old, now))
     const id = changedBy(old, newer[0]!) // Not empty.
@@ -191,9 +201,8 @@ class Comparison {
     this.#conflict(what, [changedBy(old, what)], use)
   }
 
-  /** A take in the old state is no conflict if the item is free in the new one. Below level 4 there are no takes. */
+  /** A take in the old state is no conflict if the item is free in the new one. */
   #compareHolders(old: Slot, now: Slot): void {
-    if (this.#now.level < TAKE_LEVEL) return
     const [had, has] = [old.item.holder, now.item.holder]
     const isNew = this.#hasSeen(this.#now, changedBy(old, 'holder'), this.#old) === 'no'
     if (had !== undefined && this.#becomesHeading(old, now)) {
@@ -215,7 +224,9 @@ class Comparison {
 
   /** For an item that the new state lacks: it never saw it, refused it, or has evicted its tombstone. */
   #compareWithNone(old: Slot): void {
-    const { id, text, heading } = old.item
+    // A conflict offers the item as a new one, which is open and free.
+    const { id, text, heading, revision: _revision, done: _done, holder: _holder, ...unoffered } = old.item
+    unoffered satisfies NoFields
     // Deleted items are added too, because a copy from before the deletion may be merged later.
     const isNew = this.#hasSeen(this.#now, id, this.#old) === 'no'
     if (isNew && this.#freeSlots-- > 0) return this.#add(old)
@@ -273,10 +284,9 @@ class Comparison {
     const flags = { ...(heading && { heading }), ...(cleared && { cleared }) }
     this.#commands.push({ id, command: { type: 'add', after: this.#above(old), text, ...flags } })
     this.#added.add(id)
-    const initialSetters = { text: id, done: id, place: id, presence: id, holder: id }
-    for (const what of ['text', 'done', 'place', 'presence', 'holder'] as const)
-      if (changedBy(old, what) !== id && (what !== 'holder' || this.#now.level >= TAKE_LEVEL))
-        this.#set(what, old, { setBy: initialSetters })
+    for (const what of ITEM_PROPERTIES) {
+      if (changedBy(old, what) !== id && isSettableAt(this.#now.level, what)) this.#set(what, old, { setBy: initialSetters(id) })
+    }
   }
 
   /**
@@ -295,7 +305,7 @@ class Comparison {
   }
 
   /** Sets a value to itself, so that the union is refused if another command changes it first. */
-  #guard(what: Content, now: Slot, id: CommandId): void {
+  #guard(what: ContentProperty, now: Slot, id: CommandId): void {
     const by = now.setBy[what]
     this.#commands.push({ id, command: { ...this.#commandFor(what, now), back: { from: by, to: by } } })
   }
@@ -313,7 +323,7 @@ class Comparison {
    */
   #setWithHolder(old: Slot): boolean {
     const now = this.#now.agreed.order.find(old.item.id)
-    if (now === null || changedBy(old, 'holder') !== changedBy(now, 'holder') || !differs('holder', old, now)) return false
+    if (now === null || changedBy(old, 'holder') !== changedBy(now, 'holder') || !contentDiffers('holder', old.item, now.item)) return false
     const [id, from] = [changedBy(old, 'done'), now.setBy.done]
     const taken = old.item.holder !== undefined && { wasTaken: true as const }
     this.#commands.push(
@@ -329,12 +339,15 @@ class Comparison {
   }
 
   #commandFor(what: keyof Setters, old: Slot): ItemCommand {
-    const { id, text, revision, holder } = old.item
+    // tickOrConversion() reads the two unused fields.
+    const { id, text, revision, holder, done: _done, heading: _heading, ...unmerged } = old.item
+    unmerged satisfies NoFields
     const now = this.#now.agreed.order.find(id)
     if (what === 'text') return { type: 'edit', id, revision, text }
     if (what === 'done') return tickOrConversion(old, now)
     if (what === 'place') return { type: 'move', id, after: this.#mergesOrder ? id : this.#above(old) }
     if (what === 'holder') return { type: 'take', id, taken: holder !== undefined, from: now?.item.holder ?? null }
+    what satisfies 'presence'
     return old.deleted ? this.#deletionOf(old) : { type: 'restore', id }
   }
 
@@ -407,18 +420,15 @@ export function aboveIn(slot: Slot, other: List): ItemId | null {
 }
 
 function changersOf(slot: Slot): readonly CommandId[] {
-  return (['text', 'done', 'place', 'presence', 'holder'] as const).map((what) => changedBy(slot, what))
+  return ITEM_PROPERTIES.map((what) => changedBy(slot, what))
 }
 
 /** The commands that restore the contents of an item that the new state deleted. */
 function restoreCommands(old: Slot, now: Slot): readonly Command[] {
-  const { id, text, revision } = old.item
+  // tickOrConversion() reads `done` and `heading`. A take is not restored.
+  const { id, text, revision, done: _done, heading: _heading, holder: _holder, ...unrestored } = old.item
+  unrestored satisfies NoFields
   return [{ type: 'restore', id }, { type: 'edit', id, revision, text }, tickOrConversion(old, now)]
-}
-
-/** Open, done and heading are one value. */
-function differs(what: Content, { item: old }: Slot, { item: now }: Slot): boolean {
-  return old[what] !== now[what] || (what === 'done' && old.heading !== now.heading)
 }
 
 /** The command that makes `now` open, done or a heading, as `old` is. */

@@ -7,11 +7,12 @@ import { hashOf } from '../list/conditions.ts'
 import { changedBy, type NewSlot, type Setters } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
 import type { IdentifiedCommand } from '../list/union.ts'
+import { CONTENT_PROPERTIES } from '../list/item-fields.ts'
 import { ownerFor, ownerOf, personOf, sessionName } from '../replica/session-name.ts'
 import type { SessionRow, SessionTable } from '../replica/sessions.ts'
 import type { HasSeen, State } from './diff.ts'
 
-export const PROPERTIES = ['text', 'done', 'holder', 'place', 'presence'] as const
+export const PROPERTIES = [...CONTENT_PROPERTIES, 'place', 'presence'] as const
 
 type OldState = State & { readonly table: SessionTable }
 

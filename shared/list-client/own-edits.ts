@@ -2,12 +2,13 @@
  * Separates one person's edits in a copy from those of other people that the list lacks (G25). It works on states, because the log may be
  * compacted: each value names the command that set it, and the history has the values that other people overwrote.
  */
-import { sessionOf, type CommandId, type ItemId } from '../list/commands.ts'
+import { sessionOf, type CommandId } from '../list/commands.ts'
 import { Conflicts } from '../list/conflicts.ts'
 import { ListHistory, type HistoryEvent } from '../list/history.ts'
 import { List } from '../list/list.ts'
 import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
+import { addedSlot, buildItem } from '../list/item-fields.ts'
 import { isSessionOf, personOf } from '../replica/session-name.ts'
 import type { SessionRow } from '../replica/sessions.ts'
 import { isOrphaned, PROPERTIES, sessionQueriesOf } from './orphaned-edits.ts'
@@ -101,7 +102,8 @@ export class OwnEdits {
     const event = events[at]
     if (event === undefined) return null
     const { did, by } = event
-    const item = { id, revision, text: events[at + 1]?.was ?? text, done: did === 'finished', ...(did === 'took' && { holder: by }) }
+    const holder = did === 'took' ? by : undefined
+    const item = buildItem({ id, revision, text: events[at + 1]?.was ?? text, done: did === 'finished', holder, heading: undefined })
     const value = { item, deleted: did === 'deleted', setBy: { ...setBy, [what]: by } }
     const isSeen = this.#isInList(by) && this.now.agreed.order.find(id) !== null
     return isSeen && !isOrphaned(value, what, this.old, this.now, this.#person) ? null : value
@@ -112,20 +114,12 @@ export class OwnEdits {
     const { past } = this.old.agreed
     const isEvicted = past === null || (past.addedAt(id) !== null && !past.isWhole(id))
     const first = what !== 'text' || revision === 1 ? text : isEvicted ? null : past.firstText(id)
-    return first === null ? null : newSlot(id, first)
+    return first === null ? null : addedSlot(id, { text: first })
   }
 
   #isInList(id: CommandId): boolean {
     const [session, seq] = sessionOf(id) ?? [id, 0]
     return this.now.lastSeq(session) >= seq || this.now.agreed.order.find(id) !== null
-  }
-}
-
-function newSlot(id: ItemId, text: string): NewSlot {
-  return {
-    item: { id, text, revision: 1, done: false },
-    deleted: false,
-    setBy: { text: id, done: id, place: id, presence: id, holder: id },
   }
 }
 
@@ -136,7 +130,7 @@ function withValue(slot: NewSlot, what: Exclude<keyof Setters, 'place'>, source:
   const { done, heading } = from('done').item
   const { holder } = from('holder').item
   return {
-    item: { id, text, revision, done, ...(heading ? { heading } : holder !== undefined && { holder }) },
+    item: buildItem({ id, text, revision, done, heading, holder: heading ? undefined : holder }),
     deleted: from('presence').deleted,
     lastSection: from('presence').lastSection,
     cleared: slot.cleared,

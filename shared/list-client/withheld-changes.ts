@@ -4,6 +4,7 @@ import { textOf } from '../list/conflicts.ts'
 import type { HistoryEvent } from '../list/history.ts'
 import { changedBy, type NewSlot, type Setters, type Slot } from '../list/order.ts'
 import { allSlots } from '../list/sections.ts'
+import { contentDiffers } from '../list/item-fields.ts'
 import { personOf } from '../replica/session-name.ts'
 import { aboveIn, diffLists } from './diff.ts'
 import { authorOf, PROPERTIES } from './orphaned-edits.ts'
@@ -75,7 +76,7 @@ function isMoved({ old, now, isWithheld }: OwnEdits, slot: Slot): boolean {
 
 function differs(what: Exclude<keyof Setters, 'place'>, a: NewSlot, b: NewSlot): boolean {
   if (what === 'presence') return a.deleted !== b.deleted
-  return a.item[what] !== b.item[what] || (what === 'done' && a.item.heading !== b.item.heading)
+  return contentDiffers(what, a.item, b.item)
 }
 
 function verbOf(what: keyof Setters, { item, deleted }: Slot): Verb {

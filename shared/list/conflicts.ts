@@ -6,6 +6,7 @@ import { CONFLICT_LEVEL, LIMITS } from '../limits.ts'
 import type { Command } from './commands.ts'
 import type { Setters } from './order.ts'
 import { isFields, isId, isWellFormed, parseCommand } from './parse.ts'
+import { ITEM_PROPERTIES } from './item-fields.ts'
 
 /** A value that both clusters changed, or may have changed. The list keeps its value. The commands in `use` would restore the other one. */
 export interface Conflict {
@@ -42,7 +43,7 @@ export const AUTHORS_MAX = 16
 const ID_MAX = 700
 /** Restoring an item takes three commands. */
 const USE_MAX = 3
-const WHAT: readonly unknown[] = ['name', 'text', 'done', 'place', 'presence', 'holder'] satisfies readonly Conflict['what'][]
+const WHAT: readonly unknown[] = ['name', ...ITEM_PROPERTIES] satisfies readonly Conflict['what'][]
 
 export class Conflicts {
   #open = new Map<string, RecordedConflict>()

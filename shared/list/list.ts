@@ -12,6 +12,7 @@ import type { Item, NewSlot, OrderReader, Slot } from './order.ts'
 import { anchorOf, headingOf, movementOf, startsSection } from './sections.ts'
 import { applySort, type Sort } from './sort.ts'
 import { ListHistory } from './history.ts'
+import { addedSlot, buildItem } from './item-fields.ts'
 
 export type { Item } from './order.ts'
 
@@ -225,8 +226,7 @@ export class List {
     const anchor = anchorOf(this.#order, command)
     if (anchor === 'gone') return refused('gone')
     if (this.#size >= LIMITS.items) return refused('full')
-    const item: Item = { id, text: command.text, revision: 1, done: false, ...(command.heading && { heading: true }) }
-    const setBy = { text: id, done: id, place: id, presence: id, holder: id }
+    const { item, setBy } = addedSlot(id, command)
     this.#order.insert({ item, setBy, deleted: false, cleared: command.cleared }, anchor)
     if (command.heading) this.#headings += 1
     this.#size += 1
@@ -343,8 +343,9 @@ export class List {
     const { id, text, revision } = slot.item
     const changes = heading !== startsSection(slot)
     if (changes) {
-      const holder = wasTaken && slot.setBy.holder !== id && { holder: slot.setBy.holder }
-      this.#replace(slot, heading ? { id, text, revision, done: false, heading } : { id, text, revision, done: wasDone, ...holder })
+      const done = !heading && wasDone
+      const holder = !heading && wasTaken && slot.setBy.holder !== id ? slot.setBy.holder : undefined
+      this.#replace(slot, buildItem({ id, text, revision, done, holder, heading: heading || undefined }))
       this.#headings += heading ? 1 : -1
     } else if (!heading && command.back !== undefined && wasDone !== slot.item.done) this.#replace(slot, { ...slot.item, done: wasDone })
     mark(slot, command, changes, context)

@@ -5,7 +5,7 @@
 import { assert } from '../assert.ts'
 import type { CommandId, ItemId, Settable } from './commands.ts'
 
-/** Immutable. Replaced by a new object when one of these changes, and only then. */
+/** Immutable. Replaced by a new object when one of these changes, and only then. See item-fields.ts before adding a field. */
 export interface Item {
   readonly id: ItemId
   readonly text: string

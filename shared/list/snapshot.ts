@@ -3,11 +3,12 @@ import { LIMITS } from '../limits.ts'
 import { REFUSALS } from './commands.ts'
 import type { CommandId, CommandResult, ItemId, Refusal } from './commands.ts'
 import { List } from './list.ts'
-import type { NewSlot, Setters, WentBack } from './order.ts'
+import type { NewSlot, WentBack } from './order.ts'
 import { ListHistory } from './history.ts'
 import type { HistorySnapshot } from './history.ts'
 import { restoreSections, snapshotSections, type SectionsSnapshot } from './snapshot-sections.ts'
 import { isCount, isFields, isId, isWellFormed } from './parse.ts'
+import { buildItem, ITEM_PROPERTIES, type NoFields } from './item-fields.ts'
 
 /** id, text, revision, done, and the commands that set text, done, place and presence (null: the add itself). */
 type ItemRecord = readonly [ItemId, string, number, boolean, CommandId | null, CommandId | null, CommandId | null, CommandId | null]
@@ -34,7 +35,7 @@ export interface ListSnapshot extends SectionsSnapshot {
 type BackRecord = readonly [item: number, what: number, by: CommandId]
 /** The command that set the holder, and the undo or redo that did so last, if it was one. */
 type HolderRecord = readonly [item: number, taken: boolean, by: CommandId, wentBackBy: CommandId | null]
-const WHAT: readonly (keyof Setters)[] = ['text', 'done', 'place', 'presence']
+const WHAT = ITEM_PROPERTIES.filter((what) => what !== 'holder')
 
 export function snapshot(list: List): ListSnapshot {
   const items: ItemRecord[] = []
@@ -42,25 +43,20 @@ export function snapshot(list: List): ListSnapshot {
   const holders: HolderRecord[] = []
   const wentBack: BackRecord[] = list.nameWentBackBy === null ? [] : [[-1, 0, list.nameWentBackBy]]
   for (let slot = list.order.first; slot !== null; slot = slot.next) {
-    const { item, setBy } = slot
-    const setter = (by: CommandId): CommandId | null => (by === item.id ? null : by)
-    if (slot.deleted) positions.set(item.id, items.length)
+    // snapshotSections() stores the headings.
+    const { id, text, revision, done, holder, heading: _, ...unstored } = slot.item
+    const { text: textBy, done: doneBy, place: placeBy, presence: presenceBy, holder: holderBy, ...unstoredSetters } = slot.setBy
+    unstored satisfies NoFields
+    unstoredSetters satisfies NoFields
+    const setter = (by: CommandId): CommandId | null => (by === id ? null : by)
+    if (slot.deleted) positions.set(id, items.length)
     for (const [at, what] of WHAT.entries()) {
       const by = slot.wentBackBy[what]
       if (by !== undefined) wentBack.push([items.length, at, by])
     }
     const wentBackBy = slot.wentBackBy.holder ?? null
-    if (setBy.holder !== item.id || wentBackBy !== null) holders.push([items.length, item.holder !== undefined, setBy.holder, wentBackBy])
-    items.push([
-      item.id,
-      item.text,
-      item.revision,
-      item.done,
-      setter(setBy.text),
-      setter(setBy.done),
-      setter(setBy.place),
-      setter(setBy.presence),
-    ])
+    if (holderBy !== id || wentBackBy !== null) holders.push([items.length, holder !== undefined, holderBy, wentBackBy])
+    items.push([id, text, revision, done, setter(textBy), setter(doneBy), setter(placeBy), setter(presenceBy)])
   }
   const deleted = [...list.tombstones].map((id) => positions.get(id)!)
   const past = list.past?.snapshot(items.map(([id]) => id)) ?? null
@@ -107,8 +103,9 @@ export function readResult(value: unknown): CommandResult | null {
 function itemFromRecord(record: ItemRecord, deleted: boolean, [, taken, holder]: HolderRecord | readonly [] = []): NewSlot {
   const [id, text, revision, done, textBy, doneBy, placeBy, presenceBy] = record
   const setBy = { text: textBy ?? id, done: doneBy ?? id, place: placeBy ?? id, presence: presenceBy ?? id, holder: holder ?? id }
-  const item = { id, text, revision, done }
-  return { item: taken === true ? { ...item, holder: setBy.holder } : item, setBy, deleted }
+  // restoreSections() marks the headings.
+  const item = buildItem({ id, text, revision, done, holder: taken === true ? setBy.holder : undefined, heading: undefined })
+  return { item, setBy, deleted }
 }
 
 function isItemRecord(value: unknown): value is ItemRecord {

@@ -52,7 +52,7 @@ export const LISTS: readonly Mutant[] = [
   mutant(
     'a snapshot forgets who changed each value',
     'ours',
-    snapshot('(by === item.id ? null : by)', '(by === item.id ? null : null)', 'setter'),
+    snapshot('(by === id ? null : by)', '(by === id ? null : null)', 'setter'),
   ),
   mutant(
     'many ticks make a list forget the texts that were replaced',
