@@ -84,7 +84,6 @@ export const TIMES = {
   storeAgain: 1_000,
 } as const
 
-export const PROTOCOL = { min: 3, max: 9 } as const
 /** From this level on, two clusters of one list can be merged. */
 export const UNION_LEVEL = 3
 /** From this level on, users can claim an item (a take). */

@@ -4,7 +4,6 @@ import type { ListClient } from '../../shared/list-client/list-client.ts'
 import { connectedTabsOf } from '../../shared/list-client/queries.ts'
 import type { AppliedUnion } from '../../shared/list-client/list-replica.ts'
 import type { Conflict } from '../../shared/list/conflicts.ts'
-import { REPLICA, UNION_LEVEL } from '../../shared/limits.ts'
 import type { List } from '../../shared/list/list.ts'
 import { isSessionOf } from '../../shared/replica/session-name.ts'
 import type { DeviceBack, RecoveryView, RecoveryAction, Offer, ShownConflict, ClusterView, Tab } from '../view.ts'
@@ -56,8 +55,7 @@ export class RecoveryState {
     this.#back = { who: people.ofSession(session), me: isSessionOf(me, session), changes: changes.length }
   }
 
-  view({ status, clusterView, missing, leaderlessSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView | null {
-    if (REPLICA.levels.max < UNION_LEVEL) return null
+  view({ status, clusterView, missing, leaderlessSince, hasList, agreedAt, now, wall }: RecoveryInput): RecoveryView {
     const lost = hasList ? clusterView.tabs.filter(({ reach, voter }) => voter && reach !== 'up') : missing
     // Shorter times without a majority are caused by elections and slow links.
     const isLeaderless = status.leader === null && (status.majority || now - (leaderlessSince ?? now) >= LEADERLESS_MS)

@@ -5,11 +5,10 @@
 import { LIMITS } from '../limits.ts'
 import { decodeEditing, encodeEditing, type Caret } from '../wire/caret-frame.ts'
 import type { Hello } from '../wire/hello.ts'
+import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
-/** The first protocol version with caret frames. */
-const CARET_PROTOCOL = 6
 /** Minimum interval between caret frames. In a large room, where most frames are relayed, it grows with the number of peers. */
 const MIN_INTERVAL: Millis = 100
 const INTERVAL_PER_PEER: Millis = 12
@@ -87,7 +86,7 @@ export class Carets {
     this.#sentAt = now
     const frame = encodeEditing({ cluster, caret: own })
     // The frame that clears the caret is never repeated, so it must be sent reliably.
-    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= CARET_PROTOCOL) frames.send(tab, frame, own !== null)
+    for (const { tab, hello } of routes.peers) if (hello.protocol.max >= PROTOCOL_SINCE.carets) frames.send(tab, frame, own !== null)
   }
 
   /** Schedules the expiry of carets. No timer runs while there are none. */

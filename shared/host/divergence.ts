@@ -9,7 +9,7 @@ import type { Step } from '../raft/step.ts'
 import type { Index, Snapshot, Term } from '../raft/types.ts'
 import { isSameHash, type Checksum } from '../replica/checksum.ts'
 import { decodeChecksum, encodeChecksum } from '../wire/checksum-frame.ts'
-import { DIVERGENCE_PROTOCOL } from '../wire/messages.ts'
+import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { Millis, TabId } from './ports.ts'
 
@@ -98,7 +98,7 @@ export class DivergenceDetector {
     const { routes } = this.#host
     const leader = leaderOf(main)
     const tab = leader === null ? null : routes.tabOf(leader)
-    return tab !== null && (routes.peer(tab)?.hello.protocol.max ?? 0) >= DIVERGENCE_PROTOCOL ? tab : null
+    return tab !== null && (routes.peer(tab)?.hello.protocol.max ?? 0) >= PROTOCOL_SINCE.divergenceChecks ? tab : null
   }
 
   /** Null if the replica has stopped. */

@@ -8,12 +8,12 @@ import { isMember, isQuorum, quorumIndex } from '../raft/quorum.ts'
 import { matchesOf } from '../raft/replication.ts'
 import { decodeLogChunk, decodeLogRequest, encodeLogChunk, encodeLogRequest, packLog, unpackLog } from '../wire/log-transfer.ts'
 import { LOG_BYTES, LOG_CHUNK_BYTES, type CommittedLog } from '../wire/log-transfer.ts'
+import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import type { TabId } from './ports.ts'
 import type { PeerTab } from './routes.ts'
 import { reaches } from '../replica/levels.ts'
 
-const LOG_TRANSFER_PROTOCOL = 9
 /** After this many requests, the newcomer joins with an empty log. */
 const REQUESTS_MAX = 3
 
@@ -94,7 +94,7 @@ export class LogFetcher {
   /** A keeper that was just woken has not elected itself yet, but will have by the time the request arrives. */
   #canSend({ tab, hello: { cluster, protocol, led, device } }: PeerTab): boolean {
     const isHere = cluster !== null && cluster === this.#host.cluster
-    return isHere && protocol.max >= LOG_TRANSFER_PROTOCOL && (led === true || device === 'server') && !this.#failed.has(tab)
+    return isHere && protocol.max >= PROTOCOL_SINCE.logTransfer && (led === true || device === 'server') && !this.#failed.has(tab)
   }
 
   #begin(from: TabId | null): void {

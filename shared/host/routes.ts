@@ -4,7 +4,7 @@ import type { Address } from '../wire/compact-frame.ts'
 import type { ClusterId } from '../wire/envelope.ts'
 import type { Hello, HostedNode } from '../wire/hello.ts'
 import { inProtocol } from '../wire/messages.ts'
-import { PROTOCOL } from '../limits.ts'
+import { PROTOCOL } from '../wire/protocol.ts'
 import type { Millis, NodeId, TabId } from './ports.ts'
 
 export interface PeerTab {

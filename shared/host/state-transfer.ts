@@ -8,6 +8,7 @@ import { configurationOf, type RaftNode } from '../raft/node.ts'
 import { isMember, isVoter } from '../raft/quorum.ts'
 import type { Index, Snapshot } from '../raft/types.ts'
 import { decodeLend, encodeBorrow, decodeBorrow, encodeLend, type Lend, type Voter, type Borrow } from '../wire/state-transfer.ts'
+import { PROTOCOL_SINCE } from '../wire/protocol.ts'
 import type { HostContext } from './host-context.ts'
 import { hasKnownLeader } from './hosted-nodes.ts'
 import type { Millis, TabId } from './ports.ts'
@@ -35,8 +36,6 @@ interface Transfer {
   length: number
 }
 
-/** The first protocol version that sends a state which can be stored as a snapshot. */
-const SNAPSHOT_PROTOCOL = 7
 /** Wait this long before fetching. If there is a leader, it replicates the list within this time. */
 const LEADER_WAIT: Millis = 1_000
 /** After this long without a chunk, the sender is gone or has an older build. */
@@ -151,7 +150,7 @@ export class StateFetcher {
   }
 }
 
-const sendsSnapshots = ({ hello }: PeerTab): boolean => hello.protocol.max >= SNAPSHOT_PROTOCOL
+const sendsSnapshots = ({ hello }: PeerTab): boolean => hello.protocol.max >= PROTOCOL_SINCE.storableState
 
 // The sending side: serves this tab's applied state to tabs that have no leader (I9).
 

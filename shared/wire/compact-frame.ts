@@ -9,9 +9,6 @@ import { checksum, CHECKSUM_BYTES } from './hash.ts'
 import { pack } from './msgpack.ts'
 import { accept, reject, type Result, type WireError } from './result.ts'
 
-/** From this protocol on, tabs read compact frames. */
-export const COMPACT_PROTOCOL = 9
-
 /** The cluster, sender and receiver of all messages in a frame. */
 export type Address = readonly [cluster: ClusterId, from: NodeId, to: NodeId]
 

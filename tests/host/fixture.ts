@@ -1,5 +1,4 @@
 /** Test fixture: a `Host` with a stub replica, a fake clock, and a transport that the test controls. */
-import { PROTOCOL } from '../../shared/limits.ts'
 import { Host } from '../../shared/host/host.ts'
 import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import type { Journal, NodeId, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
@@ -15,6 +14,7 @@ import { encodeRecord } from '../../shared/wire/journal-record.ts'
 import type { RecordContent } from '../../shared/wire/journal-record.ts'
 import { replay } from '../../shared/wire/journal-replay.ts'
 import type { Replayed } from '../../shared/wire/journal-replay.ts'
+import { PROTOCOL } from '../../shared/wire/protocol.ts'
 import { NOTHING_AGREED } from './agreed.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 import { ROOMY } from '../support/settings.ts'

@@ -3,10 +3,11 @@
  * invalid data.
  */
 import { expect, test } from 'vitest'
-import { LIMITS, PROTOCOL } from '../../shared/limits.ts'
+import { LIMITS } from '../../shared/limits.ts'
 import { hashOf } from '../../shared/raft/hash.ts'
 import { decodeBorrow, encodeLend, type Lend } from '../../shared/wire/state-transfer.ts'
 import { encodeReport } from '../../shared/wire/report.ts'
+import { PROTOCOL } from '../../shared/wire/protocol.ts'
 import { CLUSTER, first, JOURNAL, newcomer, OTHER, HostFixture } from './fixture.ts'
 
 const VOTER = { node: 'v', machine: 'm', levels: { min: 1, max: 1 }, votes: true }

@@ -6,12 +6,11 @@ import type { Millis, NodeId } from '../../../shared/raft/types.ts'
 import type { UserAction, Participant } from '../../../shared/trace/types.ts'
 import type { ClusterId } from '../../../shared/wire/envelope.ts'
 import { encodeWatch } from '../../../shared/wire/trace-frames.ts'
+import { PROTOCOL_SINCE } from '../../../shared/wire/protocol.ts'
 import { hasMet, membersIn } from '../../../shared/list-client/queries.ts'
 import { MergedTimeline } from './merged-timeline.ts'
 import { LegacyReports } from './legacy-reports.ts'
 
-/** The first protocol version in which tabs send trace events. */
-const TRACE_PROTOCOL = 4
 const TICK_MS: Millis = 250
 /** Tick interval while the cluster is idle. Tabs then report at the same rate. */
 const IDLE_TICK_MS: Millis = 5_000
@@ -79,7 +78,7 @@ export class TraceCollector {
     const { routes, cluster } = this.#host
     const peers = routes.peers.filter(({ hello }) => hello.cluster === cluster)
     for (const peer of peers) {
-      if (peer.hello.protocol.max >= TRACE_PROTOCOL) this.#requestTrace(peer, now)
+      if (peer.hello.protocol.max >= PROTOCOL_SINCE.trace) this.#requestTrace(peer, now)
       else if (cluster !== null) this.#addLegacyReports(peer, cluster, now)
     }
     this.#handleLostTabs(new Set(peers.map(({ tab }) => tab)), now)
