@@ -93,12 +93,11 @@ export class LogMarks {
    * Raises the level to the highest that every member can apply. Waits while a membership change is in flight, because the change may be
    * rolled back.
    */
-  #raiseLevel(node: RaftNode, { level, levels, leaderExecution, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
+  #raiseLevel(node: RaftNode, { level, levels, policy, onDemand }: HostedReplica<unknown>, needed: number): Mark | null {
     if (isChangeInFlight(node)) return null
     const limit = needed === Infinity ? levels.max : commonLevel(node, levels)
     const common = Math.min(limit, Math.max(needed, onDemand?.eagerLevel ?? Infinity))
-    // With leader execution, a newer leader raises the level at once, and older members are asked to reload.
-    const next = leaderExecution === undefined ? common : joinLevels(level, joinLevels(levels.max, needed))
+    const next = policy.raisesLevelAtOnce ? joinLevels(level, joinLevels(levels.max, needed)) : common
     if (next <= level || next <= this.#level) return null
     this.#level = next
     return { type: 'level', level: next }

@@ -13,6 +13,7 @@ import type { Clock, Millis, NodeId } from './ports.ts'
 import { TimerLag, STAYS_LATE } from './timer-lag.ts'
 import type { Routes } from './routes.ts'
 import type { Ticks } from './ticker.ts'
+import type { ClusterPolicy } from './cluster-policy.ts'
 import { baseLevel, joinLevels, reaches } from '../replica/levels.ts'
 
 const RETRY_MS: Millis = 1_000
@@ -62,7 +63,7 @@ export class AutopilotDriver {
   advise(
     node: RaftNode,
     tabs: () => readonly TabReport[],
-    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly leaderExecution?: unknown },
+    applied: Pick<AutopilotContext, 'level' | 'editedBy' | 'cannotStore'> & { readonly policy: ClusterPolicy },
     now: Millis,
   ): AutopilotAction | null {
     this.#timerLag.tolerance = (TIMES.heartbeat * minPace(node)) / node.settings.electionMin
@@ -73,9 +74,11 @@ export class AutopilotDriver {
     const { lastIndex } = node.log
     if (lastIndex !== this.#logEnd.index) this.#logEnd = { index: lastIndex, since: now }
     const editedBy = now - this.#logEnd.since < QUIET_MS ? null : (applied.editedBy ?? null)
+    const { policy } = applied
+    const reports = policy.reassignsVoteOnLeave ? tabs() : tabs().map(asStaying)
     const around = {
       now,
-      tabs: applied.leaderExecution === undefined ? tabs() : rankKeepers(tabs().map(asStaying)),
+      tabs: policy.ranksKeepers ? rankKeepers(reports) : reports,
       farewells: this.#farewells,
       votersMax,
       membersMax,
@@ -84,7 +87,7 @@ export class AutopilotDriver {
     }
     const isSettled = [...node.role.progress.values()].every(({ since }) => now - since >= SETTLE_MS)
     const judged = isSettled ? around : withOwnLag(node, around, false)
-    const next = handOver(node, applied.leaderExecution !== undefined ? preferNewestBuild(node, judged) : judged)
+    const next = handOver(node, policy.prefersNewestBuild ? preferNewestBuild(node, judged) : judged)
     const isToKeeper = next?.type === 'transfer' && around.tabs.some((tab) => tab.isKeeper === true && tab.hosted.includes(next.to))
     // A leader whose tab is hidden transfers leadership at once and retries soon. The short interval also applies to a restarted keeper.
     const minInterval = around.tabs[0]?.seen === false || isToKeeper ? RETRY_MS : STAYS_LATE
@@ -112,9 +115,7 @@ const asStaying = (tab: TabReport): TabReport => ({ ...tab, isLeaving: false })
 /** True for a list's keeper that is shutting down or was told to stop keeping the list. */
 export const isLeavingServer = ({ device, seen }: Pick<Hello, 'device' | 'seen'>): boolean => device === 'server' && seen === false
 
-/**
- * With leader execution, the newest build should lead. Marks an older leader as lagging, and allows only the newest voters to succeed it.
- */
+/** Marks an older leader as lagging, and allows only the newest voters to succeed it. */
 function preferNewestBuild(node: RaftNode, around: AutopilotContext): AutopilotContext {
   const { voters } = configurationOf(node)
   const own = voters.find((voter) => voter.node === node.id)?.levels.max

@@ -8,6 +8,7 @@ import { checksum } from '../wire/hash.ts'
 import { pack } from '../wire/msgpack.ts'
 import { packState, unpackState } from '../wire/snapshot.ts'
 import type { Millis } from './ports.ts'
+import { DEFAULT_POLICY, type ClusterPolicy } from './cluster-policy.ts'
 
 /** These must be the same for all members of a cluster. */
 export interface ReplicaSettings {
@@ -80,6 +81,7 @@ export class HostedReplica<R> extends Replica<R> {
   /** Set if the leader completes commands. An invalid command then waits for another leader instead of being rejected. */
   declare readonly leaderExecution?: LeaderExecution<unknown>
   declare readonly onDemand?: OnDemand
+  readonly policy: ClusterPolicy = DEFAULT_POLICY
 
   constructor(machine: StateMachine<R>, { levels, checksumEvery, sessions }: ReplicaSettings) {
     super(machine, levels, { every: checksumEvery, hash: (snapshot) => checksum(pack(snapshot)) }, sessions)

@@ -108,7 +108,7 @@ export class HeadlessMember<L extends HeadlessClient> {
 /** True while the connected tabs would be unable to continue if this member left. */
 export function isNeeded({ main, hosted, routes, options }: Host): boolean {
   if (main === null || routes.peers.length === 0) return false
-  if (options.replica.leaderExecution !== undefined) return isNeededInRoom(main)
+  if (!options.replica.policy.reassignsVoteOnLeave) return isNeededUntilCommit(main)
   return routes.peers.some(({ hello }) => hello.votes && !isLeavingServer(hello)) && hosted.some(hasVote)
 }
 
@@ -119,10 +119,10 @@ function hasVote({ id, configurations, commitIndex }: RaftNode): boolean {
 }
 
 /**
- * In a room, a leaving member's vote is not reassigned. The member is needed until another member's vote is committed, and while the next
+ * A leaving member whose vote is not reassigned, as in a room, is needed until another member's vote is committed, and while the next
  * leader needs its vote or its ack to commit a first entry.
  */
-function isNeededInRoom(main: RaftNode): boolean {
+function isNeededUntilCommit(main: RaftNode): boolean {
   const { role } = main
   if (role.name !== 'leader') return main.log.termAt(main.commitIndex) !== main.currentTerm
   // A leader with one other voter transfers leadership as soon as it announces its shutdown (L13), perhaps in this same step.

@@ -5,6 +5,7 @@
 import type { AppliedEntry, Completion, LeaderExecution } from '../host/hosted-replica.ts'
 import type { Millis } from '../host/ports.ts'
 import { HostedReplica, type ReplicaSettings } from '../host/hosted-replica.ts'
+import { ROOM_POLICY, type ClusterPolicy } from '../host/cluster-policy.ts'
 import { isPart } from '../raft/proposal.ts'
 import type { Entry } from '../raft/types.ts'
 import type { Batch } from '../replica/checksum.ts'
@@ -40,6 +41,7 @@ export function replicationOf(version: number, { sessions, ...others }: Omit<Rep
 
 export class RoomReplica extends HostedReplica<RoomAnswer> {
   override readonly leaderExecution: LeaderExecution<RoomPosition>
+  override readonly policy: ClusterPolicy = ROOM_POLICY
   readonly #machine: PatchMachine
   readonly #rules: Rules
   readonly #runner: CommandRunner

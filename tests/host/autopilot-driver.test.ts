@@ -6,6 +6,7 @@ import { newProgress } from '../../shared/raft/election.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import { SETTINGS, draw, member } from '../support/cluster.ts'
 import { Ticks } from '../../shared/host/ticker.ts'
+import { DEFAULT_POLICY, ROOM_POLICY } from '../../shared/host/cluster-policy.ts'
 import { MemoryClock } from '../support/memory-clock.ts'
 
 const NOW = 10_000
@@ -37,7 +38,7 @@ function advised(newest: number): unknown {
   const nodes = [{ node: 'B', incarnation: 2 }]
   driver.handleFarewell({ type: 'Farewell', from: 'B', to: 'A', term: 2, nodes, successors: [], append: null }, routes, NOW - 100)
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false }))
-  return driver.advise(leader(), () => tabs, { level: 1 }, NOW)
+  return driver.advise(leader(), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW)
 }
 
 test('A5: a farewell removes its sender from the configuration, unless a newer incarnation was seen', () => {
@@ -53,7 +54,12 @@ test('A19: a sole voter promotes its first newcomer in the step of its ack, alth
     if (node.role.name !== 'leader') throw new Error('A leads')
     const progress = new Map([['B', { ...newProgress(SETTINGS, 3, NOW), matchIndex, ackedSentAt: NOW }]])
     const configurations = [{ index: 1, configuration: { voters: [member('A')], learners: [member('B')] } }]
-    return driver.advise({ ...node, configurations, role: { ...node.role, progress } }, () => tabs, { level: 1 }, now)
+    return driver.advise(
+      { ...node, configurations, role: { ...node.role, progress } },
+      () => tabs,
+      { level: 1, policy: DEFAULT_POLICY },
+      now,
+    )
   }
   expect(advised(0, NOW)).toBeNull()
   expect(advised(2, NOW + 1)).toMatchObject({ configuration: { voters: [{ node: 'A' }, { node: 'B' }] } })
@@ -63,15 +69,17 @@ test('L12: a lagging leader attempts a transfer at most once in thirty seconds, 
   const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: id === 'A' }))
   const now = leader()
-  const advised = [0, 100, 900, 1_000].map((later) => driver.advise(now, () => tabs, { level: 1 }, NOW + later)?.type)
+  const advised = [0, 100, 900, 1_000].map(
+    (later) => driver.advise(now, () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW + later)?.type,
+  )
   expect(advised).toEqual(['transfer', undefined, undefined, undefined])
-  const fresh = driver.advise(leader(NOW + 30_000), () => tabs, { level: 1 }, NOW + 30_000)
+  const fresh = driver.advise(leader(NOW + 30_000), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW + 30_000)
   expect(fresh).toEqual({ type: 'transfer', to: 'B' })
 })
 
 test('L11: a lagging leader transfers leadership only ten seconds after it admitted a member, unless a newer build should lead', () => {
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: id === 'A' }))
-  const advised = (later: number, leaderExecution?: object) => {
+  const advised = (later: number, policy = DEFAULT_POLICY) => {
     const node = leader(NOW + later)
     if (node.role.name !== 'leader') throw new Error('A leads')
     const progress = new Map(node.role.progress).set('C', { ...node.role.progress.get('C')!, since: NOW })
@@ -80,23 +88,24 @@ test('L11: a lagging leader transfers leadership only ten seconds after it admit
     const configurations = [{ index: 0, configuration: { voters, learners: [] } }]
     const reports = tabs.map((tab, k) => ({ ...tab, main: voters[k]! }))
     const admitted = { ...node, configurations, role: { ...node.role, progress } }
-    return newDriver().advise(admitted, () => reports, { level: 1, leaderExecution }, NOW + later)?.type
+    return newDriver().advise(admitted, () => reports, { level: 1, policy }, NOW + later)?.type
   }
   expect([0, 9_900, 10_000].map((later) => advised(later))).toEqual([undefined, undefined, 'transfer'])
-  expect(advised(0, {})).toBe('transfer')
+  expect(advised(0, ROOM_POLICY)).toBe('transfer')
 })
 
 test('A17: a leadership transfer to a keeper is retried after one second', () => {
   const driver = newDriver()
   const tabs = ['A', 'B', 'C'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true, isKeeper: id === 'B' }))
-  const advised = (later: number) => driver.advise(leader(NOW + later), () => tabs, { level: 1 }, NOW + later)
+  const advised = (later: number) => driver.advise(leader(NOW + later), () => tabs, { level: 1, policy: DEFAULT_POLICY }, NOW + later)
   expect([0, 900, 1_000].map((later) => advised(later)?.type)).toEqual(['transfer', undefined, 'transfer'])
 })
 
 test('L13: leadership moves to the tab that edited last once edits have paused for two seconds', () => {
   const driver = newDriver()
   const seen = ['A', 'B'].map((id) => ({ main: member(id), hosted: [id], since: 0, late: false, seen: true }))
-  const advised = (later: number) => driver.advise(leader(NOW + later, ['A', 'B']), () => seen, { level: 1, editedBy: 'B' }, NOW + later)
+  const advised = (later: number) =>
+    driver.advise(leader(NOW + later, ['A', 'B']), () => seen, { level: 1, policy: DEFAULT_POLICY, editedBy: 'B' }, NOW + later)
   expect([0, 1_900, 2_000].map((later) => advised(later)?.type)).toEqual([undefined, undefined, 'transfer'])
 })
 
@@ -113,7 +122,7 @@ test.each([
   const clock = new MemoryClock()
   const driver = new AutopilotDriver(clock, new Ticks(clock), () => {})
   const node = draw('A follower t2  1 2 |', Array.from('ABCDEFGHIJKL').slice(0, members))
-  driver.advise(node, () => [], { level: 1 }, 0)
+  driver.advise(node, () => [], { level: 1, policy: DEFAULT_POLICY }, 0)
   for (let k = 0; k < 12; k++) {
     clock.jump(250 + 100)
     await clock.pass(0)

@@ -4,6 +4,7 @@ import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import type { Journal, NodeId, TabId, Transport, TransportListener } from '../../shared/host/ports.ts'
 import { Proposals } from '../../shared/host/proposals.ts'
 import type { Transition } from '../../shared/host/transition.ts'
+import { DEFAULT_POLICY } from '../../shared/host/cluster-policy.ts'
 import type { Message } from '../../shared/raft/messages.ts'
 import type { Entry } from '../../shared/raft/types.ts'
 import { expandFrame, isCompactFrame, type Address } from '../../shared/wire/compact-frame.ts'
@@ -75,6 +76,7 @@ export class HostFixture {
     level: 1,
     levels: LEVELS,
     checksum: null,
+    policy: DEFAULT_POLICY,
     stop: null as HostedReplica<unknown>['stop'],
     isValid: () => true,
     isEarly: () => false,

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { HostedReplica } from '../../shared/host/hosted-replica.ts'
 import { LogMarks } from '../../shared/host/applier.ts'
+import { DEFAULT_POLICY } from '../../shared/host/cluster-policy.ts'
 import type { RaftNode } from '../../shared/raft/node.ts'
 import type { Input } from '../../shared/raft/step.ts'
 import { Cluster, member } from '../support/cluster.ts'
 
 const hash = Uint8Array.of(7)
-const NOTHING = { level: 1, levels: { min: 1, max: 1 }, checksum: null, stop: null }
+const NOTHING = { level: 1, levels: { min: 1, max: 1 }, checksum: null, stop: null, policy: DEFAULT_POLICY }
 
 /** The mark that is due for a replica with these properties. */
 function due(marks: LogMarks, node: RaftNode, machine: Partial<HostedReplica<unknown>>, isMain = true): Input | null {
