@@ -6,6 +6,7 @@ import { END, sessionOf } from '../../shared/list/commands.ts'
 import type { Anchor, Command, CommandId, ItemId } from '../../shared/list/commands.ts'
 import type { List } from '../../shared/list/list.ts'
 import type { Item, Setters, Slot } from '../../shared/list/order.ts'
+import type { NoFields } from '../../shared/list/item-fields.ts'
 import { LIMITS } from '../../shared/limits.ts'
 
 /** An item just before it was deleted. */
@@ -73,7 +74,9 @@ export class Deletions {
     for (const deleted of missing.toReversed()) after = this.#add(deleted, after, submit) ?? after
   }
 
-  #add({ item: { id, text, done, holder, heading }, setBy }: Deleted, after: Anchor, submit: Submit): ItemId | null {
+  #add({ item, setBy }: Deleted, after: Anchor, submit: Submit): ItemId | null {
+    const { id, text, done, holder, heading, revision: _, ...unrestored } = item
+    unrestored satisfies NoFields
     const added = submit({ type: 'add', after, text, ...(heading && { heading }) })
     if (added === null) return null
     const ticked = done ? submit({ type: 'check', id: added, done }) : null

@@ -6,6 +6,7 @@ import type { PendingCommand } from '../../shared/host/proposals.ts'
 import type { Item as ListItem, List } from '../../shared/list/list.ts'
 import { commandId } from '../../shared/list/commands.ts'
 import type { Command, CommandId } from '../../shared/list/commands.ts'
+import type { NoFields } from '../../shared/list/item-fields.ts'
 import type { Holder, Item, ItemId, Person, ItemStatus, Stored } from '../view.ts'
 import { ItemArray } from './item-array.ts'
 
@@ -94,7 +95,8 @@ export class Items {
 
   /** `asked` holds the ids of commands that are not yet agreed. */
   #render(item: ListItem, status: ItemStatus, asked: ReadonlySet<CommandId>, overwritten: ItemSources['overwritten']): Item {
-    const { id, text, revision, done, heading, holder: take } = item
+    const { id, text, revision, done, heading, holder: take, ...unrendered } = item
+    unrendered satisfies NoFields
     const other = overwritten.get(id)
     let built: Item = { id, text, revision, done, status }
     if (heading) built = { ...built, heading }
@@ -105,8 +107,10 @@ export class Items {
 }
 
 function isSameItem(a: Item, b: Item): boolean {
-  if (a.text !== b.text || a.revision !== b.revision || a.done !== b.done || a.heading !== b.heading) return false
-  return isSameValue(a.status, b.status) && isSameValue(a.holder, b.holder) && isSameValue(a.other, b.other)
+  const { id: _, text, revision, done, heading, status, holder, other, ...uncompared } = a
+  uncompared satisfies NoFields
+  if (text !== b.text || revision !== b.revision || done !== b.done || heading !== b.heading) return false
+  return isSameValue(status, b.status) && isSameValue(holder, b.holder) && isSameValue(other, b.other)
 }
 
 const isSameValue = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)

@@ -4,6 +4,7 @@ import type { Command, CommandId, ItemId, Refusal } from '../../shared/list/comm
 import { conditionsHold } from '../../shared/list/conditions.ts'
 import type { List } from '../../shared/list/list.ts'
 import { changedBy, type Setters, type Slot } from '../../shared/list/order.ts'
+import { CONTENT_PROPERTIES } from '../../shared/list/item-fields.ts'
 import type { Author, FailedStep, LeftItem, StepSummary, ToastId } from '../view.ts'
 import { stateOf } from './item-history.ts'
 
@@ -115,7 +116,7 @@ function causeOf(command: Command, reason: Refusal, list: List, authorOf: Author
 }
 
 /** The tick comes last, because the user may have added the item ticked. */
-const PROPERTIES = ['text', 'holder', 'place', 'presence', 'done'] as const
+const PROPERTIES = [...CONTENT_PROPERTIES.filter((what) => what !== 'done'), 'place', 'presence', 'done'] as const
 
 function changedProperty(command: Extract<Command, { id: ItemId }>, { item, setBy }: Slot): keyof Setters {
   const isUndoOfAdd = command.type === 'delete' && command.untouched === true

@@ -5,6 +5,7 @@ import { pendingCommands } from '../../shared/list-client/pending-commands.ts'
 import type { Command, CommandResult } from '../../shared/list/commands.ts'
 import { END } from '../../shared/list/commands.ts'
 import type { Item } from '../../shared/list/list.ts'
+import type { NoFields } from '../../shared/list/item-fields.ts'
 import type { TransitionListeners, TimedTransition } from './browser.ts'
 import type { OpenList } from './open-list.ts'
 
@@ -163,7 +164,8 @@ function guarded(listener: (transition: TimedTransition) => void): (transition: 
 function contentsOf(rows: readonly Item[]): { readonly items: readonly ConsoleItem[]; readonly sections: readonly ConsoleSection[] } {
   const items: ConsoleItem[] = []
   const sections: (ConsoleSection & { readonly items: ConsoleItem[] })[] = []
-  for (const { id, text, done, revision, holder, heading } of rows) {
+  for (const { id, text, done, revision, holder, heading, ...unlisted } of rows) {
+    unlisted satisfies NoFields
     if (heading) {
       sections.push({ id, text, revision, items: [] })
       continue
