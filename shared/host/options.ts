@@ -12,10 +12,8 @@ import type { Transition } from './transition.ts'
 
 export type ScreenState = 'keeping' | 'leaving'
 
-export interface HostOptions {
-  readonly tab: TabId
-  readonly machine: MachineId
-  readonly person: { readonly id: string; readonly name: string }
+/** What a tab says about itself in HELLO. `announce` and `resendHello` are methods of `Host`. */
+export interface HelloOptions {
   readonly build: string
   readonly device?: Device | undefined
   /** The tab that this one asks to force a new cluster. Call `announce` when this changes. */
@@ -30,6 +28,12 @@ export interface HostOptions {
   readonly replacementNotice?: (() => string | undefined) | undefined
   /** HELLO's `app`, up to `LIMITS.roomShows`. Call `resendHello` when this changes. */
   readonly app?: (() => string | undefined) | undefined
+}
+
+export interface HostOptions extends HelloOptions {
+  readonly tab: TabId
+  readonly machine: MachineId
+  readonly person: { readonly id: string; readonly name: string }
   /** Rooms only: handles a frame with which members compare their clocks. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only: handles a frame with messages of `room.send`. */

@@ -1,13 +1,12 @@
 /** The ports, options and phases of `NodeSupervisor`. */
 import type { SharedClock } from '../host/shared-clock.ts'
 import type { Clock, Disk, Millis, NodeId, SaveError, TabId, Transport } from '../host/ports.ts'
-import type { Recovery, ScreenState } from '../host/options.ts'
+import type { HelloOptions, Recovery } from '../host/options.ts'
 import type { PendingCommand } from '../host/proposals.ts'
 import type { Stopped } from '../host/node-runner.ts'
 import type { Transition } from '../host/transition.ts'
 import type { Settings } from '../raft/node.ts'
 import type { ClusterId } from '../wire/envelope.ts'
-import type { Device } from '../wire/hello.ts'
 import type { Damage } from '../wire/journal-replay.ts'
 import type { Locks, Outbox, Registry } from './ports.ts'
 import type { HostedReplica, ReplicaSettings } from '../host/hosted-replica.ts'
@@ -25,7 +24,7 @@ export interface SupervisorPorts {
   readonly remembered: { get(room: string): NodeId | null; set(room: string, node: NodeId | null): void }
 }
 
-export interface SupervisorOptions extends SupervisorPorts {
+export interface SupervisorOptions extends SupervisorPorts, HelloOptions {
   readonly tab: TabId
   readonly room: string
   readonly transport: Transport
@@ -35,32 +34,18 @@ export interface SupervisorOptions extends SupervisorPorts {
   readonly restAfter?: Millis | undefined
   readonly settings: Settings
   readonly replication: ReplicaSettings
-  readonly build: string
-  readonly device?: Device | undefined
   /** The cluster to open. Undefined if this browser knows only one. */
   readonly cluster?: ClusterId | undefined
   /** A connected tab belongs to `cluster`, so join it if none of its nodes is stored here. */
   readonly hasPeerInCluster?: boolean | undefined
   /** How many clusters of the list this browser was in before. Undefined if it knows only one. */
   readonly epoch?: number | undefined
-  /** The peer that is asked to force a new cluster, because the user decided so in this tab, which has no log. */
-  readonly asks?: (() => TabId | undefined) | undefined
-  /** True if the tab is visible. Call the host's `announce` when this changes. */
-  readonly isSeen?: (() => boolean) | undefined
-  /** See `HostOptions`. */
-  readonly screen?: (() => ScreenState | undefined) | undefined
-  /** See `HostOptions`. */
-  readonly presence?: (() => string | undefined) | undefined
-  /** See `HostOptions`. */
-  readonly replacementNotice?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly handleClockFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only: handles a frame with messages of `room.send`. */
   readonly handleBroadcastFrame?: ((tab: TabId, bytes: Uint8Array) => void) | undefined
   /** Rooms only. With it, a leader runs a read for each newcomer (O25). */
   readonly roomClock?: SharedClock | undefined
-  /** See `HostOptions`. */
-  readonly app?: (() => string | undefined) | undefined
   /** See `HostOptions`. */
   readonly recovery?: Recovery | undefined
 }
